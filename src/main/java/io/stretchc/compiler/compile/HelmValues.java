@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record HelmValues(
         ClusterModel cluster, String release, int pods, Map<String, Object> environment, Set<String> mounted) {
-    private static final Pattern POD = Pattern.compile("(.*)-(\\d{1,5})");
+    private static final Pattern POD = Pattern.compile("(.*)-(0|[1-9]\\d{0,4})");
     private static final String POD_NAME = "$(POD_NAME)";
 
     /** Blocks of the configuration that the chart opens with a port, and their names in its values. */
@@ -57,8 +57,10 @@ public record HelmValues(
             }
             String text = compiler.servers(cluster, server::equals).get(0).text();
             Pattern name = Pattern.compile("(?<![A-Za-z0-9-])" + Pattern.quote(pod.group()) + "(?![A-Za-z0-9-])");
-            releases.computeIfAbsent(pod.group(1), r -> new TreeMap<>())
-                    .put(Integer.valueOf(pod.group(2)), (ConfBlock) named(SettingChanges.read(text, accounts), name));
+            var conf = (ConfBlock) named(SettingChanges.read(text, accounts), name);
+            splitListen(conf);
+            LISTENERS.forEach(listener -> splitListen(conf.block(listener)));
+            releases.computeIfAbsent(pod.group(1), r -> new TreeMap<>()).put(Integer.valueOf(pod.group(2)), conf);
         }
         var files = new ArrayList<ConfigFile>();
         releases.forEach((release, pods) -> {
@@ -74,11 +76,50 @@ public record HelmValues(
                         + String.join(", ", settings.impossible)
                         + ". Give those that differ names of another release.");
             }
-            files.add(new ConfigFile(
-                    cluster.directory() + "/helm/" + release + ".yaml",
-                    new HelmValues(cluster, release, pods.size(), new TreeMap<>(), new TreeSet<>()).text(common)));
+            List<String> differing = differingPodSpec(common);
+            if (!differing.isEmpty()) {
+                impossible.add("The chart gives all servers of " + Quote.of(release)
+                        + " the same ports and the same volume, but they differ in " + Quote.all(differing)
+                        + ". Use one value for all of them.");
+            }
+            if (impossible.isEmpty()) {
+                files.add(new ConfigFile(
+                        cluster.directory() + "/helm/" + release + ".yaml",
+                        new HelmValues(cluster, release, pods.size(), new TreeMap<>(), new TreeSet<>()).text(common)));
+            }
         });
         return new Values(impossible.isEmpty() ? files : List.of(), impossible);
+    }
+
+    /** Replaces {@code listen} by {@code host} and {@code port}: the host can differ between pods, the port cannot. */
+    private static void splitListen(ConfBlock block) {
+        String listen = block.text("listen");
+        Long port = HostPort.port(listen);
+        if (listen != null && port != null) {
+            block.remove("listen");
+            block.put("host", HostPort.host(listen), null);
+            block.put("port", port, null);
+        }
+    }
+
+    /** The settings that differ between pods although the chart writes them into the pod template, which all pods share. */
+    private static List<String> differingPodSpec(ConfBlock common) {
+        var differing = new ArrayList<String>();
+        for (String port : List.of("port", "http_port")) {
+            if (common.get(port) instanceof PodSettings.Each) {
+                differing.add(port);
+            }
+        }
+        for (String listener : LISTENERS) {
+            if (common.block(listener).get("port") instanceof PodSettings.Each) {
+                differing.add(listener + ".port");
+            }
+        }
+        if (common.block("jetstream").get("store_dir") instanceof PodSettings.Each directories
+                && directories.values().stream().anyMatch(d -> d.toString().startsWith("/"))) {
+            differing.add("jetstream.store_dir");
+        }
+        return differing;
     }
 
     /** A value with the name of the pod for that of the server, but in the addresses of routes. */
@@ -99,13 +140,14 @@ public record HelmValues(
     private String text(ConfBlock conf) {
         var config = new LinkedHashMap<String, @Nullable Object>();
         var merge = new LinkedHashMap<String, Object>();
-        host(conf, merge);
+        host("", conf, merge);
         conf.forEach((name, value) -> {
             if (LISTENERS.contains(name) && value instanceof ConfBlock block && port(block) != null) {
                 config.put(name, listener(name, block));
             } else if (name.equals("jetstream") && value instanceof ConfBlock block) {
                 config.put(name, jetstream(block));
-            } else if (!List.of("server_name", "listen", "http_port", "tls").contains(name)) {
+            } else if (!List.of("server_name", "host", "port", "http_port", "tls")
+                    .contains(name)) {
                 put(merge, "", name, value);
             }
         });
@@ -139,6 +181,8 @@ public record HelmValues(
                 + "The chart cannot connect clusters of Kubernetes: create services through which the other sites reach\n"
                 + "the pods. It mounts no other files, such as credentials: add them with `podTemplate.patch` and\n"
                 + "`container.patch`. It has no reserves: when a site is lost, install them as releases of their own.\n"
+                + "Set the size of the volume in your own values (`config.jetstream.fileStore.pvc.size`), with room\n"
+                + "beyond `max_file_store`: Kubernetes does not let an upgrade change it.\n"
                 + "It stops servers within 30 s (`lame_duck_duration`).";
     }
 
@@ -149,8 +193,8 @@ public record HelmValues(
 
     private Map<String, ?> listener(String name, ConfBlock block) {
         Map<String, ?> tls = tls(name, block);
-        Map<String, Object> merge = inside(name, block, "listen", "tls");
-        host(block, merge);
+        Map<String, Object> merge = inside(name, block, "host", "port", "tls");
+        host(name + "_", block, merge);
         if (name.equals("leafnodes")) {
             merge.putIfAbsent("no_advertise", false); // the chart sets it
         }
@@ -186,12 +230,15 @@ public record HelmValues(
         Object file = block.get("max_file_store");
         Object memory = block.get("max_memory_store");
         // as texts, since Helm would write a large number with an exponent
-        Map<String, ?> size = file instanceof Long
-                ? fields("maxSize", file.toString(), "pvc", fields("size", file.toString()))
-                : fields();
+        Map<String, ?> size = file instanceof Long ? fields("maxSize", file.toString()) : fields();
         Map<String, Object> merge = inside("jetstream", block, "store_dir", "max_file_store", "max_memory_store");
         if (own) {
             put(merge, "jetstream_", "store_dir", directory);
+        }
+        for (String limit : List.of("max_file_store", "max_memory_store")) {
+            if (block.get(limit) instanceof PodSettings.Each perPod) {
+                put(merge, "jetstream_", limit, perPod);
+            }
         }
         String dir = relative ? "/data" : own ? directory.replaceFirst("/[^/]*\\$\\(.*", "") : directory;
         Map<String, ?> store = fields("dir", dir, "", size);
@@ -272,14 +319,14 @@ public record HelmValues(
     }
 
     /** Adds the address that a block listens on, unless it is any. */
-    private static void host(ConfBlock block, Map<String, Object> merge) {
-        String host = HostPort.host(String.valueOf(block.get("listen")));
-        if (port(block) != null && !host.equals("0.0.0.0")) {
-            merge.put("host", host);
+    private void host(String path, ConfBlock block, Map<String, Object> merge) {
+        Object host = block.get("host");
+        if (host != null && !host.equals("0.0.0.0")) {
+            put(merge, path, "host", host);
         }
     }
 
     private static @Nullable Long port(ConfBlock block) {
-        return HostPort.port(block.text("listen"));
+        return block.get("port") instanceof Long port ? port : null;
     }
 }

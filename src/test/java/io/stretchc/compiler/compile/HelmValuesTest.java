@@ -59,9 +59,22 @@ class HelmValuesTest {
             operator: { include: operator.conf }
             """;
 
+    private static final String DIFFERENT_PODS = """
+            format: 1
+            cluster: { name: C, server_version: 2.12.15 }
+            defaults: { store_dir: /data, ports: { leaf: 7422 }, limits: { max_file_store: 1GB, max_memory_store: 1GB } }
+            sites:
+              - name: a
+                servers:
+                  - { name: a-0, host: 10.0.0.10, listen: 10.0.0.10 }
+                  - { name: a-1, host: 10.0.0.11, listen: 10.0.0.11, limits: { max_file_store: 2GB } }
+                  - { name: a-2, host: 10.0.0.12, limits: { max_memory_store: 2GB } }
+              - { name: b, servers: [{ name: b-0, host: b-0.example, listen: b-0.example }] }
+            """;
+
     /** The chart stops servers in its own way; all else is as compiled. */
     @ParameterizedTest
-    @ValueSource(strings = {EVERYTHING, BY_OPERATOR})
+    @ValueSource(strings = {EVERYTHING, BY_OPERATOR, DIFFERENT_PODS})
     void theChartMakesTheSameConfigurations(String text) throws Exception {
         ResolvedTopology topology = Topologies.resolve(text);
         var compiler = new ConfigCompiler(Topologies.templates());
@@ -77,6 +90,31 @@ class HelmValuesTest {
                 .allSatisfy(s -> assertThat(s.settings())
                         .extracting(c -> c.change().name())
                         .containsExactly("lame_duck_duration", "pid_file"));
+    }
+
+    @Test
+    void podsOfOneReleaseCannotHaveDifferentPortsOrVolumes() {
+        String text =
+                DIFFERENT_PODS.replace("listen: 10.0.0.10", "store_dir: /mnt, ports: { client: 4223, cluster: 6223 }");
+
+        HelmValues.Values values = values(text);
+
+        assertThat(values.files()).isEmpty();
+        assertThat(values.impossible())
+                .singleElement()
+                .asString()
+                .contains("`port`", "`cluster.port`", "`jetstream.store_dir`");
+    }
+
+    @Test
+    void theStorageLimitDoesNotSizeTheVolume() {
+        String text = values(BY_OPERATOR).files().get(0).text();
+
+        assertThat(text).contains("maxSize: \"10737418240\"").doesNotContain("pvc:");
+    }
+
+    private static HelmValues.Values values(String topology) {
+        return HelmValues.of(Topologies.resolve(topology).backbone(), new ConfigCompiler(Topologies.templates()));
     }
 
     /** The values of a release that runs, made a topology, give a release with the same settings. */
