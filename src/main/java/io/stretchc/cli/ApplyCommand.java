@@ -55,6 +55,8 @@ final class ApplyCommand extends Command {
             text("--backup-to DIR", "Before the first step, back up every stream that has a leader to DIR.");
     private final Value<Boolean> dryRun =
             flag("--dry-run", "Show what would be done; change nothing and write nothing.");
+    private final Value<Boolean> noLock = flag("--no-lock", """
+            Do not acquire the cluster lock. Use this only if the lock cannot be checked and no other apply is running.""");
     private final Value<@Nullable String> pauseAfter = text("--pause-after STEP", "Stop after this step.");
     private final Value<@Nullable String> journal =
             text("--journal FILE", "Journal file (default: PLAN.journal.jsonl).");
@@ -126,6 +128,7 @@ final class ApplyCommand extends Command {
                 backups.get(),
                 backupTo.get(),
                 dryRun.get(),
+                noLock.get(),
                 pauseAfter.get(),
                 journal.get(),
                 out.get(),

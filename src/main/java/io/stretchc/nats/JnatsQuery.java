@@ -4,6 +4,7 @@ import io.nats.client.Connection;
 import io.nats.client.Dispatcher;
 import io.nats.client.Message;
 import io.nats.client.MessageHandler;
+import io.nats.client.Options;
 import io.nats.client.Subscription;
 import io.nats.client.api.ServerInfo;
 import io.nats.client.impl.Headers;
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,9 +54,21 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
 
     /** Connects, and waits for no address that another login has asked already. */
     public static JnatsQuery connect(Login login, Greetings greetings) throws QueryFault {
+        return connect(login, greetings, UnaryOperator.identity());
+    }
+
+    /** Connects so that the connection's subscriptions do not receive its own messages. */
+    static JnatsQuery connectWithoutEcho(Login login, Greetings greetings) throws QueryFault {
+        return connect(login, greetings, Options.Builder::noEcho);
+    }
+
+    private static JnatsQuery connect(Login login, Greetings greetings, UnaryOperator<Options.Builder> more)
+            throws QueryFault {
         var pulse = new Pulse();
         Connection connection = Connector.connect(
-                login, greetings, o -> o.pingInterval(Pulse.PING).maxPingsOut(0).statisticsCollector(pulse));
+                login,
+                greetings,
+                o -> more.apply(o).pingInterval(Pulse.PING).maxPingsOut(0).statisticsCollector(pulse));
         pulse.watch(connection);
         return new JnatsQuery(connection, pulse, login.apiPrefix(), greetings);
     }

@@ -12,14 +12,17 @@ import io.stretchc.cluster.observe.Patience;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.RollWatch;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Quote;
+import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.JnatsTransfer;
 import io.stretchc.nats.Login;
 import io.stretchc.nats.LoginFault;
 import io.stretchc.nats.Logins;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.steps.Condition;
@@ -27,6 +30,7 @@ import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +47,19 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     private final ResolvedTopology topology;
     private final ApplyBackups backups;
     private final boolean configurations;
+    private final ApplyLock lock;
     private @Nullable LiveAccounts accounts;
     private @Nullable Logins logins;
     private @Nullable RollWatch system;
-    private ClusterQuery.@Nullable Ongoing presence;
-    private @Nullable String presenceSubject;
-    private String presenceText = "";
+    private volatile List<ServerState> lastMembers = List.of();
 
-    ApplyCluster(Connection connection, Console console, ResolvedTopology topology, Plan plan, ApplyBackups backups) {
+    ApplyCluster(
+            Connection connection,
+            Console console,
+            ResolvedTopology topology,
+            Plan plan,
+            ApplyBackups backups,
+            ClusterLock.Holder run) {
         configurations = plan.steps().stream()
                 .anyMatch(
                         s -> s.action().is(CONFIGURES) || s.after().stream().anyMatch(Condition::needsConfigurations));
@@ -58,6 +67,8 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         this.connection = connection;
         this.console = console;
         this.topology = topology;
+        lock = new ApplyLock(() ->
+                ClusterLock.connect(logins().system(), accounts().greetings(logins().system()), plan.cluster(), run));
     }
 
     /** Looks once more over another server when the connected one stalls: a look changes nothing. */
@@ -77,10 +88,12 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         RollWatch at = watch();
         try {
             var observer = new Observer(at, new TreeMap<>(), FAST, console.clock()::now);
-            return (configurations ? observer : observer.withoutConfigurations())
+            ClusterSnapshot seen = (configurations ? observer : observer.withoutConfigurations())
                     .observe(LiveCluster.expected(topology));
+            lastMembers = seen.members();
+            return seen;
         } catch (QueryFault e) {
-            close();
+            disconnect();
             throw e;
         }
     }
@@ -119,9 +132,6 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             at = new RollWatch(connected, console.clock()::nanos);
             system = at;
             connected.doorkeepers(); // waits for late greetings, while the servers already answer the roll-call
-            if (presenceSubject != null) {
-                presence = at.answer(presenceSubject, presenceText);
-            }
         }
         return at;
     }
@@ -181,38 +191,23 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         }
     }
 
-    /**
-     * Announces that a plan is applied here, and asks who else does so now.
-     *
-     * @return the announcement of another apply; null when there is none
-     */
-    Optional<String> announce(String subject, String text) throws QueryFault {
-        RollWatch at = watch();
-        Optional<String> other = others(at, subject, text);
-        if (other.isPresent()) {
-            return other;
-        }
-        synchronized (this) {
-            presenceSubject = subject;
-            presenceText = text;
-            presence = at.answer(subject, text);
-        }
-        return others(at, subject, text);
+    /** Acquires the cluster lock, which is held until this object is closed. The cluster must have been observed. */
+    void lock() throws ApplyFailure, QueryFault {
+        lock.acquire(lastMembers);
     }
 
     @Override
     public Optional<String> otherRun() throws QueryFault {
-        return presenceSubject == null ? Optional.empty() : others(watch(), presenceSubject, presenceText);
-    }
-
-    private static Optional<String> others(ClusterQuery at, String subject, String text) throws QueryFault {
-        return at.askAll(subject, "", Duration.ofMillis(100), Duration.ofMillis(300)).stream()
-                .filter(t -> !t.equals(text))
-                .findFirst();
+        return lock.otherHolder(lastMembers);
     }
 
     @Override
     public void close() {
+        lock.close();
+        disconnect();
+    }
+
+    private void disconnect() {
         RollWatch at;
         LiveAccounts others;
         synchronized (this) {
@@ -221,10 +216,6 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             others = accounts;
             accounts = null;
             logins = null;
-            if (presence != null) {
-                presence.close();
-                presence = null;
-            }
         }
         if (at != null) {
             at.close();

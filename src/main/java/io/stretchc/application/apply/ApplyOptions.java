@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param backups the directory of the backups that the plan restores from
  * @param backupTo the directory into which every stream is backed up first
  * @param dryRun whether to look only, and change nothing
+ * @param noLock whether to apply without the cluster lock
  * @param pauseAfter the step after which to pause
  * @param journal the journal file; by default beside the plan
  * @param out the directory of the compiled configurations
@@ -39,6 +40,7 @@ public record ApplyOptions(
         @Nullable String backups,
         @Nullable String backupTo,
         boolean dryRun,
+        boolean noLock,
         @Nullable String pauseAfter,
         @Nullable String journal,
         String out,

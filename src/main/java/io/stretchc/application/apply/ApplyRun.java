@@ -20,7 +20,9 @@ import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.lab.process.LabFault;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.LoginFault;
+import io.stretchc.platform.system.LocalHost;
 import io.stretchc.platform.system.OnExit;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.journal.Entry;
@@ -87,7 +89,7 @@ public final class ApplyRun {
                 var source = new PlanTopology(console, options, plan, begun);
                 LiveTopology topology = source.find();
                 try (var cluster =
-                        new ApplyCluster(options.connection(), console, topology.topology(), plan, backups)) {
+                        new ApplyCluster(options.connection(), console, topology.topology(), plan, backups, holder())) {
                     return run(source, topology, journal, cluster);
                 }
             }
@@ -124,10 +126,11 @@ public final class ApplyRun {
         SortedSet<String> accounts = accounts(progress);
         cluster.open(accounts);
         LostServers lost = lost(topology);
-        if (!options.dryRun()) {
-            onlyOne(cluster);
-        }
         ClusterSnapshot seen = cluster.look();
+        if (!options.dryRun() && !options.noLock()) {
+            cluster.lock();
+            seen = cluster.look(); // the previous holder may have changed the cluster until now
+        }
         if (!touched(progress)) {
             Optional<ExitCode> end = stale(source, topology, seen);
             if (end.isPresent()) {
@@ -339,16 +342,18 @@ public final class ApplyRun {
         });
     }
 
-    private void onlyOne(ApplyCluster cluster) throws ApplyFailure, QueryFault {
-        String subject = "STRETCHC.APPLY." + new io.stretchc.language.topology.ServerName(plan.cluster()).peerId();
-        String me = "run " + run + " of " + by + ", process "
-                + ProcessHandle.current().pid();
-        Optional<String> other = cluster.announce(subject, me);
-        if (other.isPresent()) {
-            throw ApplyFailure.refused("""
-                    Another apply is working on this cluster now: %s. Let it finish, or stop it, then run apply
-                    again.""", Quote.plain(other.get()));
-        }
+    /** This run as another one names it when it cannot get the lock. */
+    private ClusterLock.Holder holder() {
+        Instant now = console.clock().now();
+        String description = Quote.text(
+                "run %s of %s on %s, process %s, plan %s, started at %s",
+                run,
+                by,
+                LocalHost.name(console.environment()),
+                String.valueOf(ProcessHandle.current().pid()),
+                Plan.shortId(id),
+                now.truncatedTo(ChronoUnit.SECONDS));
+        return new ClusterLock.Holder(description, now);
     }
 
     /** Makes the plan again and compares; returns an exit code when the plan need not or must not be applied. */

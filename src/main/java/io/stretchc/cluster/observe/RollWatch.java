@@ -153,11 +153,6 @@ public final class RollWatch implements ClusterQuery {
         }
     }
 
-    @Override
-    public Ongoing answer(String subject, String text) throws QueryFault {
-        return system.answer(subject, text);
-    }
-
     /** The servers that sent a greeting when the connection was made; only the first call returns them. */
     @Override
     public List<Doorkeeper> doorkeepers() {

@@ -121,6 +121,9 @@ public final class Engine {
                 .toList();
         try {
             for (ParallelGroup block : ParallelGroup.of(open)) {
+                if (block.changesCluster()) {
+                    checkLock();
+                }
                 removeAgain();
                 carryOut(block);
             }
@@ -133,6 +136,23 @@ public final class Engine {
         long millis = (setup.pace().nanos() - begun) / 1_000_000;
         run.write(new Entry.Finished(setup.pace().now(), millis, added / 1_000_000, run.broken));
         return new End.Finished(run.broken);
+    }
+
+    /** Stops if another run holds the lock too. Each side of a network partition has a lock of its own until it heals. */
+    private void checkLock() throws ApplyFailure {
+        Optional<String> other;
+        try {
+            other = setup.cluster().otherRun();
+        } catch (QueryFault e) {
+            throw ApplyFailure.stopped(
+                    "%s Fix the cause, then run apply again: it resumes where it stopped.", e.getMessage());
+        }
+        activeAt = setup.pace().nanos();
+        if (other.isPresent()) {
+            throw ApplyFailure.refused("""
+                    Another apply is working on this cluster now: %s. This run makes no further changes. When the other
+                    one has finished, run apply again.""", Quote.sentence(other.get()));
+        }
     }
 
     /** Every run counts the servers anew. What a run that was cut off found broken in the end is in no journal. */
@@ -322,7 +342,7 @@ public final class Engine {
         if (other.isPresent()) {
             throw ApplyFailure.refused("""
                     %s, and another one is working on this cluster now: %s. This one does nothing
-                    more.""", suspended, Quote.plain(other.get()));
+                    more.""", suspended, Quote.sentence(other.get()));
         }
         if (inactive.compareTo(OUTDATED) > 0) {
             throw ApplyFailure.stopped("""

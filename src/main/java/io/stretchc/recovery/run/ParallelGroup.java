@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,6 +47,16 @@ record ParallelGroup(List<List<Step>> chains) {
         }
         close(blocks, chains);
         return blocks;
+    }
+
+    /** Returns whether a step of the group changes servers, streams or leaders. */
+    boolean changesCluster() {
+        return chains.stream()
+                .flatMap(List::stream)
+                .map(Step::action)
+                .anyMatch(action -> action.evidence() == Action.Evidence.REPLY
+                        && !action.is(Trait.WAITS)
+                        && !action.is(Trait.COUNTS_SERVERS));
     }
 
     /** The first stream of a line of copies. If streams copy from each other in a circle, the first one by name. */

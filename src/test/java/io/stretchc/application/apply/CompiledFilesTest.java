@@ -88,6 +88,7 @@ class CompiledFilesTest {
                 null,
                 null,
                 false,
+                false,
                 null,
                 null,
                 work.toString(),

@@ -416,8 +416,13 @@ class EngineTest {
     @Test
     void aRunThatWasSuspendedLeavesTheClusterToAnother() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
-        run.cluster().otherRun = "run 577b8058 of ann, process 4711";
         run.cluster().suspendedBefore = "remove-us_1";
+        run.recorder = entry -> {
+            if (entry instanceof Entry.Call call && call.step().text().equals("remove-us_1")) {
+                run.cluster().otherRun = "run 577b8058 of ann, process 4711";
+            }
+            run.cluster().record(entry);
+        };
 
         assertThatThrownBy(run::toTheEnd)
                 .isInstanceOfSatisfying(
@@ -425,6 +430,24 @@ class EngineTest {
                 .hasMessageContaining("was suspended for 10 s")
                 .hasMessageContaining("run 577b8058 of ann");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
+    }
+
+    @Test
+    void theLockIsCheckedAgainBeforeEachChange() throws Exception {
+        var run = SimulatedRun.of("recover", "2.10.27");
+        run.recorder = entry -> {
+            if (entry instanceof Entry.Done done && done.step().text().equals("remove-us_1")) {
+                run.cluster().otherRun = "run 577b8058 of ann";
+            }
+            run.cluster().record(entry);
+        };
+
+        assertThatThrownBy(run::toTheEnd)
+                .isInstanceOfSatisfying(
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
+                .hasMessageContaining("run 577b8058 of ann");
+        assertThat(run.done()).last().isEqualTo("remove-us_1");
     }
 
     /** The rest of the plan goes on, and nothing waits for what the plan wanted of the stream. */

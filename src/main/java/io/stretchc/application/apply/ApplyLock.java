@@ -1,0 +1,75 @@
+package io.stretchc.application.apply;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.language.diag.Quote;
+import io.stretchc.nats.ClusterLock;
+import io.stretchc.nats.ClusterLock.State;
+import io.stretchc.recovery.run.ApplyFailure;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the cluster lock for one run of {@code apply}, and words the refusals. */
+final class ApplyLock implements AutoCloseable {
+    /** Opens a connection for the lock, with the current credentials. */
+    interface Connector {
+        ClusterLock connect() throws QueryFault;
+    }
+
+    private final Connector connector;
+    private @Nullable ClusterLock held;
+
+    ApplyLock(Connector connector) {
+        this.connector = connector;
+    }
+
+    /** Acquires the lock, or refuses to apply. */
+    void acquire(List<ServerState> servers) throws ApplyFailure, QueryFault {
+        ClusterLock lock = connector.connect();
+        held = lock;
+        State state = lock.acquire(servers);
+        if (state instanceof State.HeldBy other) {
+            throw ApplyFailure.refused("""
+                    Another apply is working on this cluster now: %s. No changes were made. Wait until it has finished,
+                    then run this command again.""", Quote.sentence(other.holder().description()));
+        }
+        if (state instanceof State.Unknown unknown) {
+            throw ApplyFailure.refused("""
+                    The cluster lock cannot be checked, so no changes were made. %s Fix the cause and run this command
+                    again. If you are sure that no other apply is running, add `--no-lock`.""", unknown.cause());
+        }
+    }
+
+    /**
+     * Describes another run that also holds the lock, as after a network partition. Empty if there is none, or if this
+     * run does not use the lock.
+     *
+     * @throws QueryFault if the lock cannot be checked
+     */
+    Optional<String> otherHolder(List<ServerState> servers) throws QueryFault {
+        ClusterLock lock = held;
+        if (lock == null) {
+            return Optional.empty();
+        }
+        State state;
+        if (lock.isClosed()) {
+            lock = connector.connect();
+            held = lock;
+            state = lock.acquire(servers);
+        } else {
+            state = lock.check();
+        }
+        if (state instanceof State.Unknown unknown) {
+            throw QueryFault.unreachable("The cluster lock cannot be checked. " + unknown.cause());
+        }
+        return state instanceof State.HeldBy other ? Optional.of(other.holder().description()) : Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        if (held != null) {
+            held.close();
+        }
+    }
+}
