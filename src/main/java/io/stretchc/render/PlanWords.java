@@ -54,9 +54,13 @@ final class PlanWords {
         }
         Set<StepState> states = EnumSet.noneOf(StepState.class);
         steps.forEach(s -> states.add(Objects.requireNonNull(view.state(s.id()))));
-        return states.contains(StepState.STOPPED)
-                ? StepState.STOPPED
-                : states.size() == 1 ? states.iterator().next() : StepState.RUNNING;
+        if (states.contains(StepState.STOPPED)) {
+            return StepState.STOPPED;
+        }
+        if (states.equals(EnumSet.of(StepState.DONE, StepState.SKIPPED))) {
+            return StepState.SKIPPED;
+        }
+        return states.size() == 1 ? states.iterator().next() : StepState.RUNNING;
     }
 
     /** How far a run has come with these steps; empty when no run is shown. */
@@ -65,14 +69,20 @@ final class PlanWords {
         if (state == null) {
             return "";
         }
-        long done =
-                steps.stream().filter(s -> view.state(s.id()) == StepState.DONE).count();
+        long done = count(steps, StepState.DONE, view);
+        long skipped = count(steps, StepState.SKIPPED, view);
+        String share = done + " of " + steps.size() + " done" + (skipped == 0 ? "" : ", " + skipped + " skipped");
         return switch (state) {
             case TO_DO -> "to do";
-            case RUNNING -> steps.size() == 1 ? "running" : done + " of " + steps.size() + " done";
+            case RUNNING -> steps.size() == 1 ? "running" : share;
             case DONE -> "done";
             case STOPPED -> "stopped here";
+            case SKIPPED -> done == 0 ? "skipped" : share;
         };
+    }
+
+    private static long count(List<Step> steps, StepState state, PlanView view) {
+        return steps.stream().filter(step -> view.state(step.id()) == state).count();
     }
 
     private static String fate(LossEntry.Fate fate) {

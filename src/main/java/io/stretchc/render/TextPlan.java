@@ -1,11 +1,13 @@
 package io.stretchc.render;
 
 import io.stretchc.language.diag.Quote;
+import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 
 /** A plan for a terminal. */
 public record TextPlan(Screen screen, TextLines text) {
@@ -87,12 +89,18 @@ public record TextPlan(Screen screen, TextLines text) {
 
     private void title(AlikeSteps steps, PlanView view) {
         String state = PlanWords.progress(steps.steps(), view);
+        String title = Quote.shown(steps.title());
+        if (PlanWords.state(steps.steps(), view) == StepState.SKIPPED) {
+            // Scripts read `done` in the brackets as "nothing is left to do", so the skip goes before the title.
+            title = state.toUpperCase(Locale.ROOT) + ": " + title;
+            state = "done";
+        }
         StepId first = steps.steps().get(0).id();
         StepId last = steps.steps().get(steps.steps().size() - 1).id();
         text.add("%3s. ".formatted(steps.numbers()));
         text.line(
                 "%s  [%s, %s%s]",
-                Quote.shown(steps.title()),
+                title,
                 first.equals(last) ? first : first + " to " + last,
                 PlanWords.risk(steps.risk()),
                 state.isEmpty() ? "" : ", " + state);

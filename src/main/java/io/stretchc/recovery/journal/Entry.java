@@ -111,6 +111,11 @@ public sealed interface Entry {
         /** The operator declined it, as is permitted. */
         DECLINED,
         /** Its stream was deleted by somebody else, so that there is nothing to do. */
-        DELETED
+        DELETED;
+
+        /** Returns whether the plan went on without the result of the step. */
+        public boolean isSkipped() {
+            return this == DECLINED || this == DELETED;
+        }
     }
 }

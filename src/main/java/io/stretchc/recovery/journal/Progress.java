@@ -5,6 +5,7 @@ import io.stretchc.recovery.journal.Entry.Stopped;
 import io.stretchc.recovery.steps.StepId;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ public final class Progress {
     private final Map<StepId, Set<Class<?>>> steps = new HashMap<>();
 
     private final Map<SiteName, Entry.Attested> attested = new HashMap<>();
+    private final Set<StepId> skipped = new LinkedHashSet<>();
     private int runs;
 
     /** The progress of a journal without entries. */
@@ -36,6 +38,9 @@ public final class Progress {
         last.put(entry.getClass(), entry);
         if (entry.step() != null) {
             steps.computeIfAbsent(entry.step(), k -> new HashSet<>()).add(entry.getClass());
+        }
+        if (entry instanceof Entry.Done done && done.how().isSkipped()) {
+            skipped.add(done.step());
         }
         if (entry instanceof Entry.Attested of) {
             attested.put(of.site(), of);
@@ -84,7 +89,12 @@ public final class Progress {
         return Optional.ofNullable(attested.get(site));
     }
 
-    /** Returns whether the step is done. */
+    /** The steps that were not carried out although the plan went on, in the order of the journal. */
+    public List<StepId> skipped() {
+        return List.copyOf(skipped);
+    }
+
+    /** Returns whether nothing is left to do for the step: it was carried out or skipped. */
     public boolean done(StepId step) {
         return has(step, Entry.Done.class);
     }
@@ -107,7 +117,7 @@ public final class Progress {
     /** The state of the step. */
     public StepState state(StepId step) {
         if (done(step)) {
-            return StepState.DONE;
+            return skipped.contains(step) ? StepState.SKIPPED : StepState.DONE;
         }
         boolean stopped = stopped().map(Stopped::step).filter(step::equals).isPresent();
         return stopped ? StepState.STOPPED : has(step, Entry.Begin.class) ? StepState.RUNNING : StepState.TO_DO;

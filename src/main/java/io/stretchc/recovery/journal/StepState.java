@@ -9,5 +9,7 @@ public enum StepState {
     /** Its result was observed. */
     DONE,
     /** Begun, and the run stopped at it. */
-    STOPPED
+    STOPPED,
+    /** Not carried out, and the plan went on: the operator declined it, or its stream was deleted. */
+    SKIPPED
 }

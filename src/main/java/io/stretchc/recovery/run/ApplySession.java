@@ -193,8 +193,8 @@ final class ApplySession {
             case CALLED -> "done";
             case HELD -> "already holds";
             case SEEN -> "seen";
-            case DECLINED -> "declined";
-            case DELETED -> "not needed, since its stream was deleted";
+            case DECLINED -> "skipped (declined by the operator)";
+            case DELETED -> "skipped (its stream was deleted)";
         };
         String line = "[" + n + "/" + plan().steps().size() + "] " + step.id() + ": " + what + ", "
                 + String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
