@@ -1,7 +1,7 @@
 set -u
 
 fail() { printf 'stopped: %s\n' "$1" >&2; exit 5; }
-for tool in awk grep nats sed; do
+for tool in awk grep nats rm sed; do
   command -v "$tool" > /dev/null || fail "the tool $tool is missing"
 done
 say() { printf '\n== %s\n' "$1"; }
@@ -10,6 +10,34 @@ person() {
   printf '   %s\n   Type done when you have done it: ' "$1"
   read -r answer || fail 'no answer'
   [ "$answer" = done ] || fail 'the answer was not `done`'
+}
+# confirm CONDITION HINT: asks the operator to check a condition that this script cannot check
+confirm() { person "Check that $1. $2"; }
+# PROGRESS has the ids of the finished steps, so that the next run resumes after them. The last step removes it.
+true >> "$PROGRESS" || fail "$PROGRESS cannot be written. Put PROGRESS=FILE before the command"
+# begin ID TITLE: announces a step; fails if an earlier run has finished it
+begin() {
+  say "$2"
+  grep -qxF -e "$1" "$PROGRESS" || return 0
+  printf '   Finished by an earlier run, according to %s.\n' "$PROGRESS"
+  return 1
+}
+finish() { printf '%s\n' "$1" >> "$PROGRESS" || fail "$PROGRESS cannot be written"; }
+# accepted nats request ...: the CLI exits with 0 even if the response is an error
+accepted() {
+  response=$("$@") || return 1
+  printf '%s\n' "$response"
+  ! printf '%s' "$response" | grep -qF '"error":{'
+}
+# step_down COMMAND...: repeats a step-down until the function `applied` of the step succeeds
+step_down() {
+  tries=0
+  until applied; do
+    tries=$((tries + 1))
+    [ "$tries" -le 20 ] || fail 'the leader did not move'
+    "$@"
+    sleep 2
+  done
 }
 # await SECONDS TEXT COMMAND...: repeats the command until it succeeds
 await() {
@@ -20,9 +48,9 @@ await() {
     sleep 1
   done
 }
-# ours: the reports of the servers in the cluster's JetStream domain, one on each line
+# ours [OPTION...]: the reports of the servers in the cluster's JetStream domain, one on each line
 ours() {
-  nats server request jetstream --timeout=2s "$SYSTEM" 2>/dev/null | CLUSTER=$CLUSTER awk '
+  nats server request jetstream --timeout=2s "$SYSTEM" "$@" 2>/dev/null | CLUSTER=$CLUSTER awk '
     function text(key, at, rest) {
       if (!(at = index($0, key))) return ""
       rest = substr($0, at + length(key))
@@ -66,14 +94,44 @@ meta() {
 led() { meta > /dev/null; }
 # unled: servers answer, and none claims to be the meta leader
 unled() { meta > /dev/null; case $? in 10 | 11) return 0 ;; *) return 1 ;; esac; }
+# leaderless: servers answer, and none names a meta leader
+leaderless() { meta > /dev/null; [ $? -eq 10 ]; }
+# member NAME: the meta leader is that server, or lists it
+member() { meta | grep -qF "\"name\":\"$1\""; }
+# without_peer ID: there is a meta leader, and it does not list that peer
+without_peer() {
+  seen=$(meta) || return 1
+  ! printf '%s' "$seen" | grep -qF -e "\"peer\":\"$1\"" -e "(peerID: $1)"
+}
 # without NAME: there is a meta leader, and it does not list that server
 without() {
   seen=$(meta) || return 1
   ! printf '%s' "$seen" | grep -qF "\"name\":\"$1\""
 }
+# everyone: the reports of all servers that answer within two seconds
+everyone() { nats server request jetstream --timeout=2s "$SYSTEM" 9999 2>/dev/null; }
+# report NAME: the report of that server; fails if it does not answer
+report() { everyone | grep -F "\"server\":{\"name\":\"$1\""; }
+# listed REPORTS NAME...: there is a report of each of them
+listed() {
+  reports=$1; shift
+  for name in "$@"; do
+    printf '%s' "$reports" | grep -qF "\"server\":{\"name\":\"$name\"" || return 1
+  done
+}
+# running NAME...: all of them answer
+running() { listed "$(everyone)" "$@"; }
+# answering NAME...: all of them answer, with JetStream enabled
+answering() { listed "$(everyone | grep -vF '"disabled":true')" "$@"; }
+# switched_off NAME: it answers, with JetStream disabled
+switched_off() { report "$1" | grep -qF '"disabled":true'; }
+# runs_version NAME VERSION: it answers, and runs that version
+runs_version() { report "$1" | grep -qF "\"ver\":\"$2\""; }
+# restarted NAME ID: it answers with JetStream enabled, and no longer has that server id
+restarted() { report "$1" | grep -vF '"disabled":true' | grep -qvF "\"id\":\"$2\""; }
 # silent NAME...: servers answer, but none of these, within two seconds
 silent() {
-  seen=$(nats server request jetstream --timeout=2s "$SYSTEM" 9999 2>/dev/null)
+  seen=$(everyone)
   printf '%s' "$seen" | grep -qF '"server":{' || fail 'no server answers'
   for name in "$@"; do
     printf '%s' "$seen" | grep -qF "\"server\":{\"name\":\"$name\"" && return 1
@@ -161,17 +219,59 @@ most() {
   printf '%s' "$seen" | grep -Eq '"leader": "[^"]' || return 1
   [ "$keep" -ge "$others" ] && [ "$at" -ge "$wanted" ]
 }
-# holds nats stream info ...: the stream has, or had, messages; asks again when there is no answer
-holds() {
-  for try in 1 2 3; do
-    seen=$(info "$@") && { at=$(printf '%s\n' "$seen" | last); [ "${at:-0}" -gt 0 ]; return; }
-    sleep "$try"
-  done
-  return 1
-}
 # off NAME_OR_ID nats stream info ...: the stream has no replica on that server
 off() {
   gone=$1; shift
   seen=$(info "$@") || return 1
   ! printf '%s' "$seen" | grep -qF -e "\"name\": \"$gone\"" -e "\"leader\": \"$gone\"" -e "(peerID: $gone)"
+}
+# led_by NAME nats stream info ...: that server leads the stream
+led_by() {
+  leader=$1; shift
+  info "$@" | grep -qF "\"leader\": \"$leader\""
+}
+# no_consumers nats stream info ...: the stream answers, and has no consumer
+no_consumers() { info "$@" | grep -Eq '^ *"consumer_count": 0,?$'; }
+# replicas ACCOUNT STREAM: a line for each server that holds the stream, whether it has a leader or not: the server,
+# its last sequence, the configured number of replicas and the placement tags, separated by tabs. Fails if no server answers.
+replicas() {
+  ours --account="$1" --streams --config | STREAM=$2 awk '
+    function after(from, key, at) { return (at = index(from, key)) ? substr(from, at + length(key)) : "" }
+    function before(from, key, at) { return (at = index(from, key)) ? substr(from, 1, at - 1) : "" }
+    {
+      start = "{\"name\":\"" ENVIRON["STREAM"] "\","
+      stream = after($0, start "\"created\":")
+      if (stream == "") stream = after($0, start "\"cluster\":{")
+      if (stream == "") next
+      config = before(stream, "\"state\":{\"messages\":")
+      state = after(stream, "\"state\":{\"messages\":")
+      tags = before(after(before(after(config, "\"placement\":{"), "}"), "\"tags\":["), "]")
+      printf "%s\t%.0f\t%d\t%s\n", before(after($0, "\"server\":{\"name\":\""), "\""),
+        after(state, "\"last_seq\":") + 0, after(config, "\"num_replicas\":") + 0, tags
+    }
+    END { exit NR == 0 }'
+}
+# held_by SERVER LAST_SEQUENCE ACCOUNT STREAM: that server holds the stream at least up to that sequence
+held_by() {
+  replicas "$3" "$4" | SERVER=$1 awk -F '\t' -v wanted="$2" '
+    $1 == ENVIRON["SERVER"] && $2 + 0 >= wanted + 0 { found = 1 }
+    END { exit !found }'
+}
+# never_written ACCOUNT STREAM: servers answer, and none of them has or had a message of the stream
+never_written() {
+  seen=$(replicas "$1" "$2") || return 1
+  printf '%s\n' "$seen" | awk -F '\t' '$2 + 0 > 0 { written = 1 } END { exit written }'
+}
+# scaled REPLICAS ACCOUNT STREAM: the stream is configured with so many replicas
+scaled() { replicas "$2" "$3" | awk -F '\t' -v wanted="$1" '$3 == wanted { found = 1 } END { exit !found }'; }
+# placed TAGS ACCOUNT STREAM: the stream is configured with exactly these tags, given as the entries of a JSON list
+placed() {
+  replicas "$2" "$3" | TAGS=$1 awk -F '\t' '
+    {
+      count = split(tolower(ENVIRON["TAGS"]), wanted, ",")
+      same = split($4, has, ",") == count
+      for (i = 1; i <= count; i++) same = same && index("," tolower($4) ",", "," wanted[i] ",")
+      if (same) found = 1
+    }
+    END { exit !found }'
 }

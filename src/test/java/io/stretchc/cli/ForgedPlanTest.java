@@ -158,7 +158,8 @@ class ForgedPlanTest {
         return script.replace("exit 5; }", "}")
                         .replace("limit=$(($(date +%s) + seconds))", "limit=0")
                         .replace("until \"$@\"; do\n", "until \"$@\"; do\n    break\n")
-                        .replace("; do\n  tries=", "; :; do\n  tries=")
+                        .replace("until applied; do", "until applied; :; do")
+                        .replace("if ! applied; then", "applied; if :; then")
                 + "touch end\n";
     }
 

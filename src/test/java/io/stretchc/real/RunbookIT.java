@@ -137,7 +137,7 @@ final class RunbookIT {
 
         String said = follow(runbook(), "", 5, "== Wait for a meta leader", p -> comesBack(p, "us_1"));
 
-        assertThat(said).endsWith("stopped: us_1 answers: a server that answers must not be removed\n");
+        assertThat(said).endsWith("stopped: a server answers that must be down before this step: us_1\n");
         var members = new ArrayList<String>();
         observed()
                 .path("meta")

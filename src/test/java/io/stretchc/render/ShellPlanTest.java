@@ -7,7 +7,12 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.ServerCondition.Silent;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runbook run by a real shell, with a {@code nats} that notes how it is called and says what a healthy cluster says. */
@@ -34,13 +40,18 @@ class ShellPlanTest {
               [ -z "$LEADER" ] || printf '"leader":"%s",' "$LEADER"
               printf '"replicas":['
               [ "$1" != "$LEADER" ] || for other in $OTHERS; do printf '{"name":"%s","current":true,"active":1},' "$other"; done
-              printf '],"cluster_size":%s,"quorum_needed":%s%s}}}\\n' "$SIZE" "$QUORUM" "$RESCUE"
+              printf '],"cluster_size":%s,"quorum_needed":%s%s},' "$SIZE" "$QUORUM" "$RESCUE"
+              tag=ha:1
+              ! grep -qF '<stream><edit>' "$CALLS" || tag=dc:2
+              printf '"stream_detail":[{"name":"%s","created":"","config":{"placement":{"tags":["%s"]}},' "$STREAM" "$tag"
+              printf '"state":{"messages":%s,"last_seq":%s}}]}}\\n' "$LAST" "$LAST"
             }
             case "$1 $2 $3" in
               "server request jetstream")
                 for name in $UP; do answer "$name"; done ;;
               "stream info --json")
-                printf '  "leader": "emea_1",\\n "current": true,\\n  "current": true\\n  "last_seq": %s,\\n' "$LAST" ;;
+                printf '  "leader": "emea_1",\\n "current": true,\\n  "current": true\\n  "last_seq": %s,\\n' "$LAST"
+                printf '  "consumer_count": %s\\n' "$CONSUMERS" ;;
             esac
             """;
 
@@ -62,19 +73,76 @@ class ShellPlanTest {
             "SIZE", "3",
             "QUORUM", "2",
             "RESCUE", "",
+            "STREAM", "foo",
+            "CONSUMERS", "0",
             "LAST", "5"));
 
+    static List<String> scenarios() {
+        return PlannedScenario.WORDS;
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.15.1"})
-    void aPersonWhoAnswersGetsToTheEnd(String version) throws Exception {
-        if (version.equals("2.12.15")) {
-            environment.put("UP", "emea_1 emea_2 emea_3 us_1 us_2 us_3"); // the stand-ins run already
+    @MethodSource("scenarios")
+    void everyConditionIsCheckedOrAskedFor(String scenario) throws Exception {
+        Plan plan = PlannedScenario.of(scenario, "2.10.27").plan();
+        Path script = script(plan);
+        assertThat(new ProcessBuilder("sh", "-n", script.toString()).start().waitFor())
+                .isZero();
+
+        String text = Files.readString(script).replace("'\\''", "'");
+        for (Step step : plan.steps()) {
+            String block = text.substring(text.indexOf("\n# " + step.id() + ": "));
+            String body = block.substring(0, block.indexOf("\nfi\n"));
+            for (Condition condition : step.before()) {
+                assertThat(body)
+                        .contains(condition instanceof Silent ? " || fail 'a server answers" : condition.sentence());
+            }
+            step.after().forEach(condition -> assertThat(body).contains(condition.sentence()));
         }
+    }
 
-        List<String> calls = run(LostSite.recover(version));
+    @Test
+    void anUpgradeStopsUnlessTheOperatorConfirmsThatStreamsKeepTheirQuorum() throws Exception {
+        environment.put("UP", "emea_1 emea_2 emea_3 us_1 us_2 us_3");
+        environment.put("OTHERS", "emea_2 emea_3 us_1 us_2 us_3");
+        Plan plan = PlannedScenario.of("upgrade", "2.10.27").plan();
+        only(plan, "upgrade-");
 
-        assertThat(calls).contains("<stream><edit><-f><--tag=dc:2><--context=APP><foo>");
-        assertThat(calls.get(0)).isEqualTo("<server><list><--context=admin>");
+        assertThat(shell(script(plan), "no\n")).isEqualTo(5);
+        assertThat(out()).contains("keep a current majority without").doesNotContain("lame duck");
+    }
+
+    @Test
+    void aStreamIsNotMovedWhileItsSurvivingReplicaLacksMessages() throws Exception {
+        environment.put("LAST", "4");
+
+        assertThat(follow(LostSite.recover("2.10.27"), "move-APP-foo")).isEqualTo(5);
+        assertThat(out()).contains("holds the stream `foo` up to sequence 5");
+        assertThat(calls()).noneMatch(c -> c.startsWith("<stream><edit>"));
+    }
+
+    @Test
+    void theOperatorChecksConsumersOnlyIfThereAreAny() throws Exception {
+        assertThat(follow(LostSite.recover("2.10.27"), "await-APP-foo"))
+                .as(out())
+                .isZero();
+        assertThat(out()).doesNotContain("nats consumer report");
+
+        environment.put("CONSUMERS", "2");
+        assertThat(follow(LostSite.recover("2.10.27"), "await-APP-foo"))
+                .as(out())
+                .isZero();
+        assertThat(out()).contains("nats consumer report --context=APP foo");
+    }
+
+    @Test
+    void aSecondRunResumesAfterTheFinishedSteps() throws Exception {
+        Path script = script(LostSite.recover("2.10.27"));
+        assertThat(shell(script, "done\nno\n")).isEqualTo(5);
+        assertThat(temporary.resolve("progress")).hasContent("census\nattest-us");
+
+        assertThat(shell(script, "no\n")).isEqualTo(5);
+        assertThat(out()).contains("copy the store directory").doesNotContain("somebody who can see the site");
     }
 
     /** Five messages arrive between two looks. */
@@ -88,7 +156,9 @@ class ShellPlanTest {
         assertThat(busy).isNotEqualTo(NATS);
         nats = busy;
 
-        assertThat(follow(LostSite.recover("2.10.27"))).as(out()).isEqualTo(exit);
+        assertThat(follow(LostSite.recover("2.10.27"), "await-APP-foo"))
+                .as(out())
+                .isEqualTo(exit);
     }
 
     @ParameterizedTest
@@ -118,10 +188,19 @@ class ShellPlanTest {
         world.stream(name).messages.remove("us_1");
         world.stream(name).messages.remove("us_2");
 
-        List<String> calls = run(plan(world));
+        String json = ShellText.json(name);
+        environment.put("STREAM", json.substring(1, json.length() - 1));
+        Plan plan = plan(world);
+        Step move = plan.steps().stream()
+                .filter(s -> s.action() instanceof MoveStream action
+                        && action.stream().name().equals(name))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(follow(plan, move.id().text())).as(out()).isZero();
 
         String word = name.startsWith("-") ? "<--><" + name + ">" : "<" + name + ">";
-        assertThat(calls)
+        assertThat(calls())
                 .contains("<stream><edit><-f><--tag=dc:2><--metadata=stretchc.former_tags=ha:1>"
                         + "<--metadata=stretchc.given_tags=dc:2><--context=APP>" + word);
         assertThat(temporary.resolve("pwned")).doesNotExist();
@@ -150,8 +229,8 @@ class ShellPlanTest {
         environment.put("OTHERS", "emea_2 emea_3 us_1 us_2 us_3");
         environment.put("UP", "emea_1 emea_2 emea_3 us_1");
 
-        assertThat(follow(LostSite.recover(version))).isEqualTo(5);
-        assertThat(out()).endsWith("stopped: us_1 answers: a server that answers must not be removed\n");
+        assertThat(follow(LostSite.recover(version), "remove-us_1")).isEqualTo(5);
+        assertThat(out()).endsWith("stopped: a server answers that must be down before this step: us_1\n");
         assertThat(calls()).noneMatch(c -> c.contains("peer-remove"));
     }
 
@@ -159,7 +238,7 @@ class ShellPlanTest {
     void whoIsSilentIsRemoved() throws Exception {
         environment.put("OTHERS", "emea_2 emea_3 us_1 us_2 us_3");
 
-        assertThat(follow(LostSite.recover("2.15.1"))).isEqualTo(5);
+        assertThat(follow(LostSite.recover("2.15.1"), "remove-us_1")).isEqualTo(5);
         assertThat(out()).contains("stopped: this did not happen within 30 s: Remove us_1 from the meta group.");
         assertThat(calls()).contains("<server><raft><peer-remove><-f><us_1><--context=admin>");
     }
@@ -171,9 +250,8 @@ class ShellPlanTest {
         environment.put("SIZE", "6");
         environment.put("QUORUM", "4");
 
-        assertThat(follow(LostSite.recover("2.15.1"))).isEqualTo(5);
-        assertThat(out())
-                .contains("stopped: this did not happen within 60 s: Lower the meta quorum to 3 (META.RESCUE).");
+        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).isEqualTo(5);
+        assertThat(out()).contains("stopped: this did not happen within 60 s: no server names a meta leader.");
         assertThat(calls()).noneMatch(c -> c.contains("META.RESCUE"));
     }
 
@@ -182,7 +260,7 @@ class ShellPlanTest {
         environment.put("LEADER", "");
         environment.put("SIZE", "6");
 
-        assertThat(follow(LostSite.recover("2.15.1"))).isEqualTo(5);
+        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).isEqualTo(5);
         assertThat(calls().stream().filter(c -> c.contains("META.RESCUE"))).hasSizeGreaterThan(1);
     }
 
@@ -192,7 +270,7 @@ class ShellPlanTest {
         environment.put("QUORUM", "3");
         environment.put("RESCUE", ",\"rescue\":true");
 
-        assertThat(follow(LostSite.recover("2.15.1"))).as(out()).isZero();
+        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).as(out()).isZero();
     }
 
     @Test
@@ -200,10 +278,8 @@ class ShellPlanTest {
         environment.put("LEADER", "");
         environment.put("UP", "emea_1 emea_2 emea_3 us_2");
 
-        assertThat(follow(LostSite.recover("2.15.1"))).isEqualTo(5);
-        assertThat(out())
-                .contains(
-                        "one of these servers answers, although they were called lost; the quorum must not be forced now");
+        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).isEqualTo(5);
+        assertThat(out()).contains("a server answers that must be down before this step");
         assertThat(calls()).noneMatch(c -> c.contains("META.RESCUE"));
     }
 
@@ -212,8 +288,9 @@ class ShellPlanTest {
         String old = NATS.replace(",\"quorum_needed\":%s%s", "").replace(" \"$QUORUM\" \"$RESCUE\"", "");
         assertThat(old).isNotEqualTo(NATS);
         nats = old;
+        environment.put("LEADER", "");
 
-        assertThat(follow(LostSite.recover("2.15.1"))).isEqualTo(5);
+        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).isEqualTo(5);
         assertThat(out()).endsWith("stopped: this nats CLI is too old to show a lowered quorum\n");
     }
 
@@ -221,19 +298,20 @@ class ShellPlanTest {
     void whereNobodyAnswersNothingIsDone() throws Exception {
         environment.put("UP", "");
 
-        assertThat(follow(LostSite.recover("2.15.1"))).isEqualTo(5);
-        assertThat(out()).endsWith("stopped: no server answers\n");
+        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).isEqualTo(5);
+        assertThat(out()).contains("stopped: this did not happen within 60 s: `emea_1`, `emea_2`, `emea_3` answer.");
         assertThat(calls()).noneMatch(c -> c.contains("META.RESCUE"));
     }
 
     /** Somebody wrote to a stream that is to come back from its backup. */
     @Test
     void whatIsInTheWayOfARestoreIsTold() throws Exception {
-        assertThat(follow(LostSite.recoverFromBackup("2.10.27"))).isEqualTo(5);
+        environment.put("STREAM", "usr3");
+
+        assertThat(follow(LostSite.recoverFromBackup("2.10.27"), "restore-")).isEqualTo(5);
         assertThat(out())
                 .contains(
-                        "stopped: before this step, it must hold that no server holds a message of the stream `usr3`; but it has"
-                                + " messages, up to a sequence before 44")
+                        "stopped: before this step, it must hold that no server holds a message of the stream `usr3`.")
                 .endsWith(
                         "delete the stream with `nats stream rm -f --context=APP usr3`, then run this script again\n");
         assertThat(calls()).noneMatch(c -> c.startsWith("<stream><rm>") || c.startsWith("<stream><restore>"));
@@ -242,8 +320,12 @@ class ShellPlanTest {
     @Test
     void whatIsBackFromItsBackupIsLeft() throws Exception {
         environment.put("LAST", "44");
+        environment.put("STREAM", "usr3");
+        nats = NATS.replace("tag=ha:1", "tag=dc:2");
 
-        assertThat(follow(LostSite.recoverFromBackup("2.10.27"))).as(out()).isZero();
+        assertThat(follow(LostSite.recoverFromBackup("2.10.27"), "restore-"))
+                .as(out())
+                .isZero();
         assertThat(calls()).noneMatch(c -> c.startsWith("<stream><rm>") || c.startsWith("<stream><restore>"));
     }
 
@@ -251,16 +333,19 @@ class ShellPlanTest {
         return LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
     }
 
-    private List<String> run(Plan plan) throws IOException, InterruptedException {
-        assertThat(follow(plan)).as(out()).isZero();
-        return calls();
+    /** Runs the steps whose ids begin like this, with an operator who confirms everything. */
+    private int follow(Plan plan, String idPrefix) throws IOException, InterruptedException {
+        only(plan, idPrefix);
+        return shell(script(plan), "done\n".repeat(30));
     }
 
-    private int follow(Plan plan) throws IOException, InterruptedException {
-        Path script = script(plan);
-        assertThat(new ProcessBuilder("sh", "-n", script.toString()).start().waitFor())
-                .isZero();
-        return shell(script, "done\n".repeat(30));
+    /** Records all other steps as finished by an earlier run. */
+    private void only(Plan plan, String idPrefix) throws IOException {
+        List<String> others = LostSite.ids(plan).stream()
+                .filter(id -> !id.startsWith(idPrefix))
+                .toList();
+        assertThat(others).hasSizeLessThan(plan.steps().size());
+        Files.write(temporary.resolve("progress"), others);
     }
 
     private List<String> calls() throws IOException {
@@ -288,6 +373,7 @@ class ShellPlanTest {
         builder.environment().put("PATH", bin + ":" + System.getenv("PATH"));
         builder.environment().put("BACKUPS", temporary.toString());
         builder.environment().putAll(environment);
+        builder.environment().put("PROGRESS", temporary.resolve("progress").toString());
         builder.environment().put("CALLS", temporary.resolve("calls").toString());
         builder.redirectErrorStream(true)
                 .redirectOutput(temporary.resolve("out").toFile());

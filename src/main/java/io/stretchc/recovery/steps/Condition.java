@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A condition before or after a step, judged from a snapshot alone. */
 public sealed interface Condition permits ServerCondition, MetaCondition, StreamCondition, Condition.OfServers {
+    /** Calls the visitor's method for this kind. */
+    <R> R accept(Visitor<R> visitor);
+
     /** Returns whether it holds in this snapshot; what the snapshot does not show does not hold. */
     boolean holds(ClusterSnapshot snapshot);
 
@@ -105,5 +108,66 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
                     servers().stream().filter(n -> !holds(snapshot, n)).toList();
             return Said.Words.of(this, servers -> open);
         }
+    }
+
+    /** A method for each kind of condition, so that a new kind does not compile until every visitor handles it. */
+    interface Visitor<R> {
+        R silent(ServerCondition.Silent condition);
+
+        R running(ServerCondition.Running condition);
+
+        R answering(ServerCondition.Answering condition);
+
+        R restarted(ServerCondition.Restarted condition);
+
+        R reconfigured(ServerCondition.Reconfigured condition);
+
+        R runsRelease(ServerCondition.RunsRelease condition);
+
+        R serverTagged(ServerCondition.ServerTagged condition);
+
+        R switchedOff(ServerCondition.SwitchedOff condition);
+
+        R metaLed(MetaCondition.MetaLed condition);
+
+        R nobodyLeads(MetaCondition.NobodyLeads condition);
+
+        R metaSaved(MetaCondition.MetaSaved condition);
+
+        R noMetaLeader(MetaCondition.NoMetaLeader condition);
+
+        R metaMember(MetaCondition.MetaMember condition);
+
+        R metaCurrent(MetaCondition.MetaCurrent condition);
+
+        R naturalQuorum(MetaCondition.NaturalQuorum condition);
+
+        R notMetaMember(MetaCondition.NotMetaMember condition);
+
+        R notMetaPeer(MetaCondition.NotMetaPeer condition);
+
+        R knownDead(MetaCondition.KnownDead condition);
+
+        R metaLeaderAmong(MetaCondition.MetaLeaderAmong condition);
+
+        R majorityWithout(MetaCondition.MajorityWithout condition);
+
+        R copyHeld(StreamCondition.CopyHeld condition);
+
+        R nothingHeld(StreamCondition.NothingHeld condition);
+
+        R streamTagged(StreamCondition.StreamTagged condition);
+
+        R streamScaled(StreamCondition.StreamScaled condition);
+
+        R streamWhole(StreamCondition.StreamWhole condition);
+
+        R streamCurrent(StreamCondition.StreamCurrent condition);
+
+        R streamOff(StreamCondition.StreamOff condition);
+
+        R streamLed(StreamCondition.StreamLed condition);
+
+        R streamOffPeer(StreamCondition.StreamOffPeer condition);
     }
 }

@@ -15,6 +15,11 @@ public sealed interface MetaCondition extends Condition {
     @Said("one server claims to be the meta leader, and enough members answer to follow it")
     record MetaLed() implements MetaCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.metaLed(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s) {
             return s.ungrouped() || (s.meta().now().leader() != null && answering(s) >= s.quorum());
         }
@@ -34,6 +39,11 @@ public sealed interface MetaCondition extends Condition {
     @Said("no server claims to be the meta leader")
     record NobodyLeads() implements MetaCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.nobodyLeads(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s) {
             return s.meta().now().claims().isEmpty();
         }
@@ -50,6 +60,11 @@ public sealed interface MetaCondition extends Condition {
     @Said("{servers} [has|have] saved all decisions of the meta group, which takes up to a minute")
     record MetaSaved(List<ServerName> servers) implements MetaCondition, Condition.OfServers {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.metaSaved(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s, ServerName server) {
             return s.server(server)
                     .map(m -> m.now().meta())
@@ -62,6 +77,11 @@ public sealed interface MetaCondition extends Condition {
     /** No server names a meta leader: a server that does refuses a rescue (2.15, {@code raft: leader is known}). */
     @Said("no server names a meta leader")
     record NoMetaLeader() implements MetaCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.noMetaLeader(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s) {
             return s.meta().now().claims().isEmpty()
@@ -80,6 +100,11 @@ public sealed interface MetaCondition extends Condition {
     @Said("the meta leader lists `{server}`")
     record MetaMember(ServerName server) implements MetaCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.metaMember(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s) {
             return s.meta().now().leader() != null && s.meta().counts(server);
         }
@@ -88,6 +113,11 @@ public sealed interface MetaCondition extends Condition {
     /** The meta leader lists all of these servers, and they keep up with it: they have what the group decided. */
     @Said("{servers} [is a current member|are current members] of the meta group")
     record MetaCurrent(List<ServerName> servers) implements MetaCondition, Condition.OfServers {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.metaCurrent(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s, ServerName server) {
             return s.ungrouped()
@@ -100,6 +130,11 @@ public sealed interface MetaCondition extends Condition {
     @Said("no server has a lowered quorum")
     record NaturalQuorum() implements MetaCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.naturalQuorum(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s) {
             return s.voters().stream().map(m -> m.now().meta()).noneMatch(view -> view != null && view.rescue());
         }
@@ -108,6 +143,11 @@ public sealed interface MetaCondition extends Condition {
     /** There is a meta leader, and it does not list the server. */
     @Said("the meta leader does not list `{server}`")
     record NotMetaMember(ServerName server) implements MetaCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.notMetaMember(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s) {
             return s.ungrouped()
@@ -119,6 +159,11 @@ public sealed interface MetaCondition extends Condition {
     @Said("the meta leader does not list the peer `{peer}`")
     record NotMetaPeer(String peer) implements MetaCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.notMetaPeer(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s) {
             return s.meta().now().leader() != null && !s.meta().counts(peer);
         }
@@ -129,6 +174,11 @@ public sealed interface MetaCondition extends Condition {
      */
     @Said("the meta leader reports {servers} as offline, which takes up to four minutes after a crash")
     record KnownDead(List<ServerName> servers) implements MetaCondition, Condition.OfServers {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.knownDead(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s, ServerName server) {
             return new MetaLed().holds(s)
@@ -145,6 +195,11 @@ public sealed interface MetaCondition extends Condition {
 
     /** One of these servers claims to be the meta leader, and no other server does. */
     record MetaLeaderAmong(List<ServerName> servers) implements MetaCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.metaLeaderAmong(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s) {
             return s.meta().now().leader() != null
@@ -164,6 +219,11 @@ public sealed interface MetaCondition extends Condition {
      */
     @Said("the meta group and every stream with three replicas or more keep a current majority without `{server}`")
     record MajorityWithout(ServerName server) implements MetaCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.majorityWithout(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s) {
             long others = s.meta().members().stream()

@@ -15,6 +15,11 @@ public sealed interface ServerCondition extends Condition {
     @Said("no answer from {servers}")
     record Silent(List<ServerName> servers) implements ServerCondition, Condition.OfServers {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.silent(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s, ServerName server) {
             return s.server(server).isEmpty();
         }
@@ -29,6 +34,11 @@ public sealed interface ServerCondition extends Condition {
     @Said("{servers} [runs|run]")
     record Running(List<ServerName> servers) implements ServerCondition, Condition.OfServers {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.running(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s, ServerName server) {
             return s.members().stream().anyMatch(m -> m.name().equals(server) && m.jetstream() != JetStream.UNKNOWN);
         }
@@ -37,6 +47,11 @@ public sealed interface ServerCondition extends Condition {
     /** All of these servers answer, as members of the cluster, with JetStream on. */
     @Said("{servers} [answers|answer]")
     record Answering(List<ServerName> servers) implements ServerCondition, Condition.OfServers {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.answering(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s, ServerName server) {
             return s.members().stream().anyMatch(m -> m.name().equals(server) && m.jetstream() == JetStream.ENABLED);
@@ -57,6 +72,11 @@ public sealed interface ServerCondition extends Condition {
     record Restarted(
             ServerName server, @Key(mayBeEmpty = true) String run) implements ServerCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.restarted(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s) {
             return new Answering(List.of(server)).holds(s)
                     && s.server(server).map(m -> !m.now().id().equals(run)).orElse(false);
@@ -72,6 +92,11 @@ public sealed interface ServerCondition extends Condition {
     @Said("`{server}` has read its configuration again")
     record Reconfigured(
             ServerName server, @Key(mayBeEmpty = true) String before) implements ServerCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.reconfigured(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s) {
             return s.server(server)
@@ -90,6 +115,11 @@ public sealed interface ServerCondition extends Condition {
     @Said("`{server}` answers, and runs nats-server {version}")
     record RunsRelease(ServerName server, ServerVersion version) implements ServerCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.runsRelease(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s) {
             return new Running(List.of(server)).holds(s)
                     && s.server(server).map(m -> m.version().equals(version)).orElse(false);
@@ -99,6 +129,11 @@ public sealed interface ServerCondition extends Condition {
     /** The server answers with these tags and no others. */
     record ServerTagged(
             ServerName server, @Key(mayBeEmpty = true) List<String> tags) implements ServerCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.serverTagged(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s) {
             return s.members().stream().anyMatch(m -> m.name().equals(server) && Tag.same(m.tags(), tags));
@@ -114,6 +149,11 @@ public sealed interface ServerCondition extends Condition {
     /** The server answers as a member of the cluster, with its JetStream switched off by its removal. */
     @Said("`{server}` answers with its JetStream switched off")
     record SwitchedOff(ServerName server) implements ServerCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.switchedOff(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s) {
             return s.members().stream().anyMatch(m -> m.name().equals(server) && m.jetstream() == JetStream.DISABLED);

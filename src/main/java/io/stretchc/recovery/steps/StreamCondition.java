@@ -35,6 +35,11 @@ public sealed interface StreamCondition extends Condition {
     @Said("`{server}` holds the stream `{stream}` up to sequence {lastSequence}")
     record CopyHeld(StreamId stream, ServerName server, long lastSequence) implements StreamCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.copyHeld(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s, StreamState st) {
             return new Answering(List.of(server)).holds(s)
                     && st.now().copies().stream()
@@ -55,6 +60,11 @@ public sealed interface StreamCondition extends Condition {
     /** No server that answers holds a message of the stream, or ever held one. */
     @Said("no server holds a message of the stream `{stream}`")
     record NothingHeld(StreamId stream) implements StreamCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.nothingHeld(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s) {
             return s.members().stream().noneMatch(m -> m.jetstream() == JetStream.UNKNOWN)
@@ -77,6 +87,11 @@ public sealed interface StreamCondition extends Condition {
     record StreamTagged(
             StreamId stream, @Key(mayBeEmpty = true) List<String> tags) implements StreamCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.streamTagged(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s, StreamState st) {
             return Tag.same(st.config().placementTags(), tags);
         }
@@ -85,6 +100,11 @@ public sealed interface StreamCondition extends Condition {
     /** The stream's configuration asks for so many replicas. */
     @Said("the stream `{stream}` is configured with {replicas} [replica|replicas]")
     record StreamScaled(StreamId stream, int replicas) implements StreamCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.streamScaled(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s, StreamState st) {
             return st.config().replicas() == replicas;
@@ -98,6 +118,11 @@ public sealed interface StreamCondition extends Condition {
             the stream `{stream}` has a leader and {replicas} [replica|replicas, all current], up to sequence
             {lastSequence} or later, and no durable consumer lacks a leader or a current replica""")
     record StreamWhole(StreamId stream, int replicas, long lastSequence) implements StreamCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.streamWhole(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s, StreamState st) {
             return st.now().leader() != null
@@ -118,6 +143,11 @@ public sealed interface StreamCondition extends Condition {
             sequence {lastSequence} or later""")
     record StreamCurrent(StreamId stream, int members, long lastSequence) implements StreamCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.streamCurrent(this);
+        }
+
+        @Override
         public boolean holds(ClusterSnapshot s, StreamState st) {
             List<Member> answering = st.members().stream()
                     .filter(m -> s.members().stream()
@@ -133,6 +163,11 @@ public sealed interface StreamCondition extends Condition {
     @Said("the stream `{stream}` has no replica on {servers}")
     record StreamOff(StreamId stream, List<ServerName> servers) implements StreamCondition {
         @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.streamOff(this);
+        }
+
+        @Override
         public boolean empty() {
             return servers.isEmpty();
         }
@@ -146,6 +181,11 @@ public sealed interface StreamCondition extends Condition {
 
     /** One of these servers leads the stream. */
     record StreamLed(StreamId stream, List<ServerName> servers) implements StreamCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.streamLed(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s, StreamState st) {
             return st.now().leader() != null && servers.contains(st.now().leader());
@@ -161,6 +201,11 @@ public sealed interface StreamCondition extends Condition {
     /** The stream has members, and neither these nor those of its consumers include the peer with this id. */
     @Said("neither the stream `{stream}` nor a consumer of it counts the peer `{peer}`")
     record StreamOffPeer(StreamId stream, String peer) implements StreamCondition {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.streamOffPeer(this);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot s, StreamState st) {
             return !st.members().isEmpty()

@@ -62,15 +62,6 @@ public final class Visit {
         return call(Objects.requireNonNull(METHODS.get(type).get(value.getClass()), value::toString), visitor, value);
     }
 
-    /** Calls the method if the class of the visitor has one for this kind; returns whether it has. */
-    public static boolean tries(Object value, Object visitor) {
-        MethodHandle method = METHODS.get(visitor.getClass()).get(value.getClass());
-        if (method != null) {
-            call(method, visitor, value);
-        }
-        return method != null;
-    }
-
     private static Object call(MethodHandle method, Object visitor, Object value) {
         try {
             return (Object) method.invokeExact(visitor, value);

@@ -21,7 +21,6 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.NatsCommand;
-import io.stretchc.render.ShellPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,36 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every kind of step and condition must have, whoever adds it. */
 class KindsTest {
-    /** Conditions for which a runbook waits; the nats CLI does not show the others. */
-    private static final List<String> POLLED =
-            List.of("MetaCurrent", "MetaLed", "NaturalQuorum", "StreamCurrent", "StreamOff", "StreamWhole");
-
-    /** Conditions for which a runbook does not wait: other words of its script look for some of them. */
-    private static final List<String> NOT_POLLED = List.of(
-            "Answering",
-            "CopyHeld",
-            "KnownDead",
-            "MajorityWithout",
-            "MetaLeaderAmong",
-            "MetaMember",
-            "MetaSaved",
-            "NoMetaLeader",
-            "NobodyLeads",
-            "NotMetaMember",
-            "NotMetaPeer",
-            "NothingHeld",
-            "Reconfigured",
-            "Running",
-            "RunsRelease",
-            "Restarted",
-            "ServerTagged",
-            "Silent",
-            "StreamLed",
-            "StreamScaled",
-            "StreamOffPeer",
-            "StreamTagged",
-            "SwitchedOff");
-
     private static List<Action> actions() {
         return Samples.of(Action.class);
     }
@@ -171,15 +140,6 @@ class KindsTest {
         if (action.backup() != null) {
             assertThat(action.is(MAKES_ANEW)).isTrue();
         }
-    }
-
-    @ParameterizedTest
-    @MethodSource("conditions")
-    void isPolledInAScriptOrKnownNotToBe(Condition condition) {
-        boolean polled = Stream.of(ShellPlan.class.getMethods())
-                .anyMatch(m -> List.of(m.getParameterTypes()).equals(List.of(condition.getClass())));
-
-        assertThat(polled ? POLLED : NOT_POLLED).contains(condition.getClass().getSimpleName());
     }
 
     private static List<Object> changes(Action action) {

@@ -1,0 +1,229 @@
+package io.stretchc.render;
+
+import static io.stretchc.render.ShellText.message;
+import static io.stretchc.render.ShellText.name;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ClusterAction.AttestLost;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
+import io.stretchc.recovery.steps.ClusterAction.CopyStores;
+import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
+import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
+import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
+import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
+import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.Listing;
+import io.stretchc.recovery.steps.NatsCommand;
+import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.RetagServer;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.StreamAction.CreateStream;
+import io.stretchc.recovery.steps.StreamAction.EditStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
+import io.stretchc.recovery.steps.StreamAction.RecreateStream;
+import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
+import io.stretchc.recovery.steps.StreamAction.RestoreStream;
+import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamAction.ScaleStream;
+import io.stretchc.recovery.steps.UpgradeServer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The lines of a shell runbook that carry out the action of a step. {@link ShellPlan} checks its conditions. */
+record ShellActions(Step step) implements Action.Visitor<List<String>> {
+    @Override
+    public List<String> takeCensus(TakeCensus action) {
+        return step.byHand().commands();
+    }
+
+    @Override
+    public List<String> attestLost(AttestLost action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> copyStores(CopyStores action) {
+        return List.of(ask(step.byHand().expect() + ": " + Listing.all(action.copies())
+                + ". Follow symbolic links (`cp -aL`), and check that no copy is empty."));
+    }
+
+    @Override
+    public List<String> startServer(StartServer action) {
+        String store = action.blank() ? ". The store must be empty or missing: rename an old one first." : "";
+        return List.of(ask(step.byHand().expect() + store));
+    }
+
+    @Override
+    public List<String> stopServer(StopServer action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> restartServer(RestartServer action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> upgradeServer(UpgradeServer action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> retagServer(RetagServer action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> configureServer(ConfigureServer action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> awaitMetaLeader(AwaitMetaLeader action) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> awaitMembers(AwaitMembers action) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> awaitNaturalQuorum(AwaitNaturalQuorum action) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> rescueQuorum(RescueQuorum action) {
+        return List.of(
+                "! ours | grep -v '\"quorum_needed\":' | grep -q '\"meta_cluster\":' || fail "
+                        + message("this nats CLI is too old to show a lowered quorum"),
+                repeat("rescued " + step.command(NatsCommand.RESCUE)));
+    }
+
+    @Override
+    public List<String> removePeer(RemovePeer action) {
+        ServerName server = action.server();
+        return List.of(repeat(
+                "gone " + name(server.text()) + " " + unlessReachable(server) + step.command(NatsCommand.REMOVE)));
+    }
+
+    @Override
+    public List<String> removePeerId(RemovePeerId action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> moveMetaLeader(MoveMetaLeader action) {
+        return stepDown();
+    }
+
+    @Override
+    public List<String> moveStream(MoveStream action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> scaleStream(ScaleStream action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> createStream(CreateStream action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> editStream(EditStream action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> awaitStream(AwaitStream action) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> recreateStream(RecreateStream action) {
+        return List.of(delete(), ask(step.byHand().expect() + ": " + String.join(", ", action.tags())));
+    }
+
+    @Override
+    public List<String> restoreStream(RestoreStream action) {
+        return List.of(
+                delete(),
+                "(cd \"$BACKUPS\" && " + step.command(NatsCommand.RESTORE) + ")",
+                ask("The nats CLI restores only the consumers in the archive. Create any other durable consumer that "
+                        + action.backup().path() + "/stretchc.json lists, if there is such a file."));
+    }
+
+    @Override
+    public List<String> moveStreamLeader(MoveStreamLeader action) {
+        return stepDown();
+    }
+
+    @Override
+    public List<String> removeStreamPeer(RemoveStreamPeer action) {
+        ServerName member = action.server() == null ? new ServerName(action.peer()) : action.server();
+        String removed = "off " + name(member.text()) + " " + step.command(NatsCommand.INFO);
+        return List.of(
+                removed + " || " + repeat(unlessReachable(member) + step.command(NatsCommand.REMOVE)), repeat(removed));
+    }
+
+    @Override
+    public List<String> resumeCopying(ResumeCopying action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> verifyCluster(VerifyCluster action) {
+        var lines = new ArrayList<>(step.byHand().commands());
+        lines.add("confirm " + message(step.byHand().expect()) + " " + message("`stretchc verify` checks more."));
+        return lines;
+    }
+
+    /** Repeats each command until it succeeds; the operator does a step that has no command. */
+    private List<String> commandsOrOperator() {
+        List<String> commands = step.byHand().commands();
+        if (commands.isEmpty()) {
+            return List.of(ask(step.byHand().expect()));
+        }
+        return commands.stream()
+                .map(command -> command.startsWith("nats request ") ? "accepted " + command : command)
+                .map(this::repeat)
+                .toList();
+    }
+
+    /** Before 2.11 a step-down cannot name the next leader, so it is repeated until the result of the step holds. */
+    private List<String> stepDown() {
+        return List.of("step_down " + step.command(NatsCommand.STEP_DOWN));
+    }
+
+    /** A prefix for a removal that is repeated: a server that must be unreachable is checked before each attempt. */
+    private String unlessReachable(ServerName server) {
+        boolean mustBeUnreachable =
+                step.before().stream().anyMatch(c -> c.silent().contains(server));
+        return mustBeUnreachable ? "quietly " + name(server.text()) + " " : "";
+    }
+
+    private String delete() {
+        return step.command(NatsCommand.DELETE) + " || : # no response when no replica is left";
+    }
+
+    private String repeat(String command) {
+        return ShellText.await(step, step.action().title(), command);
+    }
+
+    private static String ask(String task) {
+        return "person " + message(task);
+    }
+}

@@ -1,0 +1,196 @@
+package io.stretchc.render;
+
+import static io.stretchc.render.ShellCheck.automatic;
+import static io.stretchc.render.ShellCheck.manual;
+import static io.stretchc.render.ShellCheck.partial;
+import static io.stretchc.render.ShellText.name;
+import static io.stretchc.render.ShellText.names;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.MetaCondition;
+import io.stretchc.recovery.steps.ServerCondition;
+import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.recovery.steps.StreamCondition;
+import java.util.stream.Collectors;
+
+/** How a shell runbook checks each kind of condition. The shell functions are defined in {@code plan.sh}. */
+record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellCheck> {
+    @Override
+    public ShellCheck silent(ServerCondition.Silent condition) {
+        return automatic("silent " + names(condition.servers()));
+    }
+
+    @Override
+    public ShellCheck running(ServerCondition.Running condition) {
+        return automatic("running " + names(condition.servers()));
+    }
+
+    @Override
+    public ShellCheck answering(ServerCondition.Answering condition) {
+        return automatic("answering " + names(condition.servers()));
+    }
+
+    @Override
+    public ShellCheck restarted(ServerCondition.Restarted condition) {
+        return automatic("restarted " + name(condition.server().text()) + " " + name(condition.run()));
+    }
+
+    @Override
+    public ShellCheck reconfigured(ServerCondition.Reconfigured condition) {
+        return manual("See `config_load_time` in " + system("server request variables", condition.server()));
+    }
+
+    @Override
+    public ShellCheck runsRelease(ServerCondition.RunsRelease condition) {
+        return automatic("runs_version " + name(condition.server().text()) + " "
+                + name(condition.version().toString()));
+    }
+
+    @Override
+    public ShellCheck serverTagged(ServerCondition.ServerTagged condition) {
+        return manual("See the tags in " + system("server request variables", condition.server()));
+    }
+
+    @Override
+    public ShellCheck switchedOff(ServerCondition.SwitchedOff condition) {
+        return automatic("switched_off " + name(condition.server().text()));
+    }
+
+    @Override
+    public ShellCheck metaLed(MetaCondition.MetaLed condition) {
+        return automatic("led");
+    }
+
+    @Override
+    public ShellCheck nobodyLeads(MetaCondition.NobodyLeads condition) {
+        return automatic("unled");
+    }
+
+    @Override
+    public ShellCheck metaSaved(MetaCondition.MetaSaved condition) {
+        return manual("Wait for a minute in which no stream or consumer is created, changed or deleted.");
+    }
+
+    @Override
+    public ShellCheck noMetaLeader(MetaCondition.NoMetaLeader condition) {
+        return automatic("leaderless");
+    }
+
+    @Override
+    public ShellCheck metaMember(MetaCondition.MetaMember condition) {
+        return automatic("member " + name(condition.server().text()));
+    }
+
+    @Override
+    public ShellCheck metaCurrent(MetaCondition.MetaCurrent condition) {
+        return automatic("joined " + names(condition.servers()));
+    }
+
+    @Override
+    public ShellCheck naturalQuorum(MetaCondition.NaturalQuorum condition) {
+        return automatic("natural");
+    }
+
+    @Override
+    public ShellCheck notMetaMember(MetaCondition.NotMetaMember condition) {
+        return automatic("without " + name(condition.server().text()));
+    }
+
+    @Override
+    public ShellCheck notMetaPeer(MetaCondition.NotMetaPeer condition) {
+        return automatic("without_peer " + name(condition.peer()));
+    }
+
+    @Override
+    public ShellCheck knownDead(MetaCondition.KnownDead condition) {
+        return manual("See " + metaReport() + ".");
+    }
+
+    @Override
+    public ShellCheck metaLeaderAmong(MetaCondition.MetaLeaderAmong condition) {
+        return automatic("among " + names(condition.servers()));
+    }
+
+    @Override
+    public ShellCheck majorityWithout(MetaCondition.MajorityWithout condition) {
+        return manual(
+                "Run `stretchc ok-to-stop " + ShellWord.of(condition.server().text()) + " TOPOLOGY`, or see "
+                        + metaReport() + " and `nats stream report` in each account.");
+    }
+
+    @Override
+    public ShellCheck copyHeld(StreamCondition.CopyHeld condition) {
+        return automatic("held_by " + name(condition.server().text()) + " " + condition.lastSequence() + " "
+                + stream(condition));
+    }
+
+    @Override
+    public ShellCheck nothingHeld(StreamCondition.NothingHeld condition) {
+        return automatic("never_written " + stream(condition));
+    }
+
+    @Override
+    public ShellCheck streamTagged(StreamCondition.StreamTagged condition) {
+        String tags = condition.tags().stream().map(ShellText::json).collect(Collectors.joining(","));
+        return automatic("placed " + ShellWord.of(tags) + " " + stream(condition));
+    }
+
+    @Override
+    public ShellCheck streamScaled(StreamCondition.StreamScaled condition) {
+        return automatic("scaled " + condition.replicas() + " " + stream(condition));
+    }
+
+    @Override
+    public ShellCheck streamWhole(StreamCondition.StreamWhole condition) {
+        return partial(
+                "whole " + condition.replicas() + " " + condition.lastSequence() + " " + info(condition),
+                "The stream is checked; for its consumers, see " + consumerReport(condition) + ".",
+                "no_consumers " + info(condition));
+    }
+
+    @Override
+    public ShellCheck streamCurrent(StreamCondition.StreamCurrent condition) {
+        return automatic("most " + condition.members() + " " + condition.lastSequence() + " " + info(condition));
+    }
+
+    @Override
+    public ShellCheck streamOff(StreamCondition.StreamOff condition) {
+        return automatic(condition.servers().stream()
+                .map(server -> "off " + name(server.text()) + " " + info(condition))
+                .collect(Collectors.joining(" && ")));
+    }
+
+    @Override
+    public ShellCheck streamLed(StreamCondition.StreamLed condition) {
+        return automatic(condition.servers().stream()
+                .map(server -> "led_by " + name(server.text()) + " " + info(condition))
+                .collect(Collectors.joining(" || ", "{ ", "; }")));
+    }
+
+    @Override
+    public ShellCheck streamOffPeer(StreamCondition.StreamOffPeer condition) {
+        return manual("See `" + info(condition) + "` and " + consumerReport(condition) + ".");
+    }
+
+    private String system(String subcommand, ServerName server) {
+        return "`nats " + subcommand + " " + ShellWord.of("--name=" + server.text()) + " " + contexts.system() + "`.";
+    }
+
+    private String metaReport() {
+        return "`nats server report jetstream " + contexts.system() + "`";
+    }
+
+    private String consumerReport(StreamCondition condition) {
+        return "`" + contexts.command("consumer report", condition.stream()) + "`";
+    }
+
+    private String info(StreamCondition condition) {
+        return contexts.command("stream info", condition.stream());
+    }
+
+    private static String stream(StreamCondition condition) {
+        return ShellWord.of(condition.stream().account()) + " "
+                + name(condition.stream().name());
+    }
+}
