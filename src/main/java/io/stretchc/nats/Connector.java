@@ -26,10 +26,18 @@ import org.jspecify.annotations.Nullable;
 public final class Connector {
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
+    /**
+     * How long nats-server waits for credentials by default. It can answer later ones with the same error as wrong ones,
+     * so only a prompt rejection that repeats counts as wrong credentials.
+     */
+    private static final Duration DEFAULT_AUTH_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final int AUTH_ATTEMPTS = 3;
+
     private Connector() {}
 
     /**
-     * Connects once, to the first server of the login that accepts the connection, and then keeps the servers that it
+     * Connects to the first server of the login that accepts the connection, and then keeps the servers that it
      * reports. Servers that send a greeting are tried first, and their greeting decides on TLS, as with the {@code
      * nats} CLI.
      *
@@ -45,22 +53,40 @@ public final class Connector {
         if (heard.isEmpty()) {
             throw silent(login, greetings.all());
         }
-        var watch = new Watch();
-        Options options;
+        for (int attempt = 1; ; attempt++) {
+            var watch = new Watch();
+            Options options = options(login, heard, more, watch);
+            long begun = System.nanoTime();
+            Threads.start("connect", () -> attempt(options, watch));
+            try {
+                return watch.outcome.get();
+            } catch (InterruptedException e) {
+                watch.outcome.cancel(false); // a connection that is made after all is closed
+                throw Threads.interrupted(QueryFault.unreachable("Interrupted while connecting."));
+            } catch (ExecutionException e) {
+                boolean rejected = e.getCause() instanceof AuthenticationException || watch.refused();
+                if (!rejected && !watch.timedOut()) {
+                    throw fault(login, heard, e.getCause(), watch);
+                }
+                Duration took = Duration.ofNanos(System.nanoTime() - begun);
+                boolean slow = watch.timedOut() || took.compareTo(DEFAULT_AUTH_TIMEOUT) >= 0;
+                if (!slow && attempt > 1) {
+                    throw wrongCredentials(login, heard);
+                }
+                if (attempt == AUTH_ATTEMPTS) {
+                    throw slowAuthentication(heard, took);
+                }
+            }
+        }
+    }
+
+    private static Options options(Login login, List<Greeting> heard, UnaryOperator<Options.Builder> more, Watch watch)
+            throws QueryFault {
         try {
             check(login, heard);
-            options = more.apply(options(login, heard)).errorListener(watch).build();
+            return more.apply(options(login, heard)).errorListener(watch).build();
         } catch (LoginFault e) {
             throw QueryFault.login(e.getMessage());
-        }
-        Threads.start("connect", () -> attempt(options, watch));
-        try {
-            return watch.outcome.get();
-        } catch (InterruptedException e) {
-            watch.outcome.cancel(false); // a connection that is made after all is closed
-            throw Threads.interrupted(QueryFault.unreachable("Interrupted while connecting."));
-        } catch (ExecutionException e) {
-            throw fault(login, heard, e.getCause(), watch);
         }
     }
 
@@ -164,12 +190,20 @@ public final class Connector {
                 + (reasons.isEmpty() ? "no address" : reasons) + ". " + advice);
     }
 
+    private static QueryFault wrongCredentials(Login login, List<Greeting> heard) {
+        return QueryFault.login("The server at " + place(heard) + " refuses the credentials ("
+                + Quote.plain(login.credentials().toString()) + ").");
+    }
+
+    private static QueryFault slowAuthentication(List<Greeting> heard, Duration last) {
+        return QueryFault.unreachable(Quote.text("""
+                Authentication with the server at %s was too slow to tell whether the credentials are valid: %s attempts
+                failed, the last after %s ms. This machine or the server is probably overloaded. Run the command again,
+                or raise `authorization.timeout` on the servers.""", place(heard), AUTH_ATTEMPTS, last.toMillis()));
+    }
+
     private static QueryFault fault(Login login, List<Greeting> heard, @Nullable Throwable cause, Watch watch) {
-        String place = heard.isEmpty() ? login.place() : place(heard);
-        if (cause instanceof AuthenticationException || watch.refused()) {
-            return QueryFault.login("The server at " + place + " refuses the credentials ("
-                    + Quote.plain(login.credentials().toString()) + ").");
-        }
+        String place = place(heard);
         SSLException tls = watch.tls(cause);
         if (tls != null) {
             return QueryFault.tls("TLS with the server at " + place + " fails: " + tls(tls, login) + ".");

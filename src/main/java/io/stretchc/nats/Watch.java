@@ -20,10 +20,12 @@ final class Watch implements ErrorListener {
 
     private final List<Exception> seen = new ArrayList<>();
     private String words = "";
+    private boolean timedOut;
 
     @Override
     public synchronized void errorOccurred(Connection connection, String error) {
         words = error;
+        timedOut |= error.toLowerCase(Locale.ROOT).contains("authentication timeout");
         if (refused()) {
             outcome.completeExceptionally(new IOException("refused"));
         }
@@ -38,6 +40,11 @@ final class Watch implements ErrorListener {
 
     synchronized boolean refused() {
         return refuses(words);
+    }
+
+    /** Returns whether a server stopped waiting for the credentials. An authorization violation may follow that. */
+    synchronized boolean timedOut() {
+        return timedOut;
     }
 
     /** Returns whether a server does not take the login. One that got it too late says `Authentication Timeout`. */
