@@ -1,6 +1,6 @@
 format: 1
 cluster: { name: C, server_version: 2.12.15, domain: hub }
-defaults: { sync_interval: always, ports: { leaf: 7422, gateway: 7222 } }
+defaults: { sync_interval: always, ports: { leaf: 7422, gateway: 7222 }, advertise: true }
 tls:
   cluster: { cert_file: c.pem, key_file: k.pem }
   gateway: { cert_file: c.pem, key_file: k.pem }

@@ -1,6 +1,6 @@
 format: 1
 cluster: { name: C, server_version: "2.12.15", domain: hub }
-defaults: { sync_interval: always }
+defaults: { sync_interval: always, advertise: true }
 tls: &tls
   cluster: { cert_file: c.pem, key_file: k.pem }
   leaf: { cert_file: c.pem, key_file: k.pem }

@@ -1,6 +1,6 @@
 format: 1
 cluster: { name: C, server_version: "2.12.15", unique_tag: "az:" }
-defaults: { sync_interval: always }
+defaults: { sync_interval: always, advertise: true }
 tls: { cluster: &tls { cert_file: c.pem, key_file: k.pem }, client: *tls }
 sites:
   - { name: a, servers: [{ name: a_1, host: a1, tags: ["az:1"] }] }

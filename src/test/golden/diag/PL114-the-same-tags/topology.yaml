@@ -1,6 +1,6 @@
 format: 1
 cluster: { name: C, server_version: "2.12.15" }
-defaults: { sync_interval: always }
+defaults: { sync_interval: always, advertise: true }
 tls: { cluster: &tls { cert_file: c.pem, key_file: k.pem }, client: *tls }
 sites:
   - { name: a, dc: 1, servers: [{ name: a_1, host: a1, tags: ["ha:1"] }, { name: a_2, host: a2, tags: ["ha:1"] }, { name: a_3, host: a3 }] }

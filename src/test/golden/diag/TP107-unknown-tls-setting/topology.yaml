@@ -1,6 +1,6 @@
 format: 1
 cluster: { name: C, server_version: 2.10.20 }
-defaults: { sync_interval: always }
+defaults: { sync_interval: always, advertise: true }
 tls:
   client: { cert_file: c.pem, key_file: k.pem, extra: { cipher_suite: [TLS_AES_128_GCM_SHA256] } }
   cluster: { cert_file: c.pem, key_file: k.pem, extra: { min_version: "1.3" } }

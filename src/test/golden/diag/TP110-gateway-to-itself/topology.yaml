@@ -1,6 +1,6 @@
 format: 1
 cluster: { name: C, server_version: "2.12.15" }
-defaults: { sync_interval: always }
+defaults: { sync_interval: always, advertise: true }
 tls:
   cluster: { cert_file: c.pem, key_file: k.pem }
   gateway: { cert_file: c.pem, key_file: k.pem }

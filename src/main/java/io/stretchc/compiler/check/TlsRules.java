@@ -6,12 +6,17 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Topology;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks that connections between sites are encrypted, and what others on the network can read. */
 final class TlsRules implements Rule {
+    /** IPv4 or IPv6. */
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+
     @Override
     public void check(ResolvedTopology topology, Diagnostics found) {
         Topology t = topology.source();
@@ -34,6 +39,7 @@ final class TlsRules implements Rule {
                     Add `tls.gateway`.""", which);
         }
         topology.clusters().forEach(c -> open(c, found));
+        topology.clusters().forEach(c -> advertisedRoutes(c, found));
         for (ClusterModel leaf : topology.leafClusters()) {
             leaf.path().child("remotes").each(leaf.remotes(), (remote, at) -> leaf(leaf, remote.tls(), t, at, found));
         }
@@ -74,6 +80,29 @@ final class TlsRules implements Rule {
                         Set `monitor_listen` to an address that only your monitoring reaches, such as `127.0.0.1`.""", s.name());
                 return;
             }
+        }
+    }
+
+    /**
+     * A server without {@code advertise} is announced to its peers by IP address. They connect to that address too, and
+     * retry without end if the certificate is for the host name only.
+     */
+    private static void advertisedRoutes(ClusterModel cluster, Diagnostics found) {
+        if (cluster.tls().of("cluster") == null || !cluster.routed()) {
+            return;
+        }
+        List<ServerModel> announcedByAddress = cluster.all()
+                .filter(s -> !s.doubtful() && !IP_ADDRESS.matcher(s.host()).matches())
+                .filter(s -> !s.advertise() && s.extra().block("cluster").get("advertise") == null)
+                .toList();
+        if (!announcedByAddress.isEmpty()) {
+            List<ServerName> names =
+                    ServerModel.names(announcedByAddress).stream().distinct().toList();
+            found.add(Code.NW204, cluster.base().child("tls").child("cluster"), """
+                    Route handshakes fail in an endless loop unless the certificates include IP addresses: without
+                    `advertise`, peers connect to %s by IP address instead of host name.
+
+                    Set `advertise: true` in `defaults`.""", names);
         }
     }
 

@@ -63,6 +63,7 @@ public enum Code {
     NW201(WARNING, "No TLS between sites"),
     NW202(HINT, "Passwords are sent without TLS"),
     NW203(HINT, "Monitoring pages are open to everybody"),
+    NW204(WARNING, "Route TLS with host names needs `advertise`"),
     QM101(WARNING, "An even number of voters"),
     QM102(WARNING, "The loss of a site costs the meta quorum"),
     QM103(ERROR, "A recovery technique that the version does not support"),
