@@ -4,6 +4,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.TopologyLoader;
+import io.stretchc.compiler.check.DerivedStandbys;
 import io.stretchc.compiler.check.RecoveryReserves;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigFile;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code stretchc arbiter}: the configurations of a site's reserves only, whether declared or not. */
@@ -80,13 +82,15 @@ final class ArbiterCommand extends Command {
         if (count.get() != null) {
             return factory.arbiters(count.get());
         }
-        List<ServerModel> declared = cluster.reserves().stream()
+        ServerVersion version = Objects.requireNonNull(cluster.version());
+        List<ServerModel> planned = Stream.concat(
+                        cluster.reserves().stream(), new DerivedStandbys(topology, version).all().stream())
                 .filter(r -> r.role() != Role.REPLACEMENT && here.name().equals(r.site()))
                 .toList();
-        if (!declared.isEmpty()) {
-            return declared;
+        if (!planned.isEmpty()) {
+            return planned;
         }
-        ServerVersion version = Objects.requireNonNull(cluster.version());
+        // a failover would use another site, but the operator asked for this one
         Technique technique = Technique.bestOn(version);
         List<RecoveryReserves> losses = topology.source().sites().stream()
                 .filter(other -> !other.equals(here))

@@ -6,6 +6,7 @@ import io.stretchc.application.plan.ForeseenNights;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.GitFile;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.application.session.TopologyLoader;
@@ -67,7 +68,7 @@ final class DiffCommand extends Command {
     @Override
     ExitCode run(Console console) throws ConfFault {
         TopologyDiff diff = diff(console);
-        console.print(format.get().of(diff, false, next.get(), console.screen()));
+        console.print(format.get().of(diff, false, GitFile.checkedOut(next.get()), console.screen()));
         return exitCode.get() && diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 

@@ -5,9 +5,11 @@ import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.compiler.compile.Scaffold;
+import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -20,10 +22,21 @@ import org.jspecify.annotations.Nullable;
 /** {@code stretchc init}: a first topology. */
 final class InitCommand extends Command {
     private static final String NAME = "[A-Za-z][A-Za-z0-9_-]{0,62}";
+    private static final String GITIGNORE = """
+            # Written by `stretchc apply`. Copies of stores contain messages.
+            *.stores/
+            *.journal.jsonl*
+            *.yaml.topology.yaml
+            # Plans, reports of drills, and the stores of servers that run in this directory.
+            /plan.yaml
+            /drill-*/
+            /data/
+            """;
     final String help = says("""
             Write a commented topology to start from. Never overwrites a file.
 
-            Also writes topology.schema.json beside it, with which editors complete and explain its keys.
+            Also writes topology.schema.json beside it, with which editors complete and explain its keys, and a
+            .gitignore that keeps journals and copies of stores out of the repository.
 
               stretchc init topology.yaml --cluster ORDERS --sites us,emea --servers 3 --server-version 2.10.27
             """);
@@ -67,10 +80,29 @@ final class InitCommand extends Command {
                 Files.writeString(schema, Resources.schemaText(), StandardOpenOption.CREATE_NEW);
                 console.say("wrote " + schema + " for editors");
             }
+            ignoreLocalFiles(written.resolveSibling(".gitignore"), console);
             console.say("wrote " + name + "; next: stretchc validate " + name);
             return ExitCode.OK;
         } catch (IOException | InvalidPathException e) {
             throw Ended.unwritten(name, e);
+        }
+    }
+
+    /** Writes a {@code .gitignore}, or names the patterns that an existing one lacks. */
+    private static void ignoreLocalFiles(Path gitignore, Console console) throws IOException {
+        if (!Files.exists(gitignore, LinkOption.NOFOLLOW_LINKS)) {
+            Files.writeString(gitignore, GITIGNORE, StandardOpenOption.CREATE_NEW);
+            console.say("wrote " + gitignore);
+            return;
+        }
+        List<String> present =
+                Files.isRegularFile(gitignore) ? Files.readAllLines(gitignore, StandardCharsets.ISO_8859_1) : List.of();
+        List<String> missing = GITIGNORE
+                .lines()
+                .filter(line -> !line.startsWith("#") && !present.contains(line))
+                .toList();
+        if (!missing.isEmpty()) {
+            console.say("To keep messages and journals out of Git, add to " + gitignore + ": " + Quote.all(missing));
         }
     }
 }

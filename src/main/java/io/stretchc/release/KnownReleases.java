@@ -28,6 +28,11 @@ public final class KnownReleases {
         return ALL.last();
     }
 
+    /** Returns whether the tables of stretchc cover this version. */
+    public static boolean knows(ServerVersion version) {
+        return ALL.contains(version);
+    }
+
     /** The newest release of each minor version, oldest first. */
     public static List<ServerVersion> newestOfEach() {
         return ALL.stream().filter(v -> v.equals(newestLike(v))).toList();

@@ -62,7 +62,7 @@ final class PlanTopology {
                     console.say("The topology has changed since the plan was made. This plan goes on with the copy "
                             + place + ".");
                 }
-                return read.with(plan.scenario().site());
+                return withStandbys(read).with(plan.scenario().site());
             }
         }
         boolean other = last != null && !last.topology().backbone().name().equals(plan.cluster());
@@ -70,6 +70,15 @@ final class PlanTopology {
                 """
                 The topology `%s` is not the one that the plan was made from: it has changed since then%s. Name the right
                 topology with `--topology`, or make the plan again%s""", places.get(0), other ? ", or it describes another cluster" : "", again(places.get(0)));
+    }
+
+    /** Adds the derived standby servers of the plan, and gives them configurations; a lab compiles its own. */
+    private LiveTopology withStandbys(LiveTopology read) throws ApplyFailure {
+        LiveTopology complete = read.withStandbys(PlannedStandbys.of(plan, read.topology()));
+        if (complete.lab().isEmpty() && !options.dryRun()) {
+            PlannedStandbys.writeConfigurations(complete.topology().backbone(), Path.of(options.out()), console);
+        }
+        return complete;
     }
 
     /**

@@ -8,13 +8,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** A file of a git revision, named {@code git:REV:path}; the path is that in the repository, whatever the directory. */
-final class GitFile {
+public final class GitFile {
     private static final String PREFIX = "git:";
 
     private GitFile() {}
 
     static boolean named(String name) {
         return name.startsWith(PREFIX);
+    }
+
+    /** The file in the working tree that a name stands for: {@code prod.yaml} for {@code git:HEAD:prod.yaml}. */
+    public static String checkedOut(String name) {
+        return named(name) ? name.substring(name.indexOf(':', PREFIX.length()) + 1) : name;
     }
 
     /**

@@ -7,6 +7,7 @@ import io.stretchc.cluster.status.Generations;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.resolve.LostTogether;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.language.diag.Diagnostic;
@@ -74,6 +75,11 @@ public record LiveTopology(
     /** The same topology with the names under which rebuilt sites run now. */
     public LiveTopology adopting(ClusterSnapshot seen) {
         return new LiveTopology(Generations.of(topology, seen).topology(), declared, hash, findings, lab);
+    }
+
+    /** The same topology with further standby servers. */
+    public LiveTopology withStandbys(List<ServerModel> standbys) {
+        return new LiveTopology(topology.withStandbys(standbys), declared, hash, findings, lab);
     }
 
     /** The same topology with these servers as a site of their own, if they are not one; it need not have them. */

@@ -25,9 +25,9 @@ import java.util.stream.Stream;
  * @param notes differences from the topology as written, one sentence each
  */
 public record Generations(ResolvedTopology topology, List<String> notes) {
-    /** The topology as it runs. */
+    /** The topology as it runs, including the derived standby servers that run. */
     public static Generations of(ResolvedTopology topology, ClusterSnapshot seen) {
-        ClusterModel backbone = topology.backbone();
+        ClusterModel backbone = RunningStandbys.addTo(topology, seen).backbone();
         Stream<Member> members = seen.meta().members().isEmpty() // without a leader, only streams tell who was there
                 ? seen.streams().stream().flatMap(s -> s.members().stream())
                 : seen.meta().members().stream();

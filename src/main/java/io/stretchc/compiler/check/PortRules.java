@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks that servers of one machine share no port and no store directory, and that required listeners exist. */
 final class PortRules implements Rule {
@@ -73,6 +75,31 @@ final class PortRules implements Rule {
                 : ", which listens on the same machine " + Quote.of(machine);
         var link = new Link(other.path(), "the other port");
         String use = mine.purpose() + " port " + port;
+        Optional<ServerModel> wildcard = Stream.of(other.server(), server)
+                .filter(s -> !sameName && Machines.everywhere(s.listen()))
+                .findFirst();
+        if (wildcard.isPresent()) {
+            ServerModel binding = wildcard.get();
+            found.add(
+                    Code.NW101,
+                    mine.path(),
+                    link,
+                    """
+                    The %s of `%s` is already used as the %s port of %s: `%s` and `%s` are one machine, and `%s` listens
+                    on all its addresses (`listen: %s`).
+
+                    Set `listen` of each server to an address of its own, or give one of them another port.
+                    """,
+                    use,
+                    server.name(),
+                    other.purpose(),
+                    holder,
+                    other.server().host(),
+                    server.host(),
+                    binding.name(),
+                    binding.listen());
+            return;
+        }
         found.add(Code.NW101, mine.path(), link, """
                 The %s of `%s` is already used as the %s port of %s%s.
 

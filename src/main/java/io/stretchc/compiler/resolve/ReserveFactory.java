@@ -1,5 +1,6 @@
 package io.stretchc.compiler.resolve;
 
+import io.stretchc.language.diag.Path;
 import io.stretchc.language.topology.Ports;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
@@ -36,6 +37,12 @@ public final class ReserveFactory {
         });
     }
 
+    /** Keeps new arbiters from getting these names. */
+    public ReserveFactory avoiding(List<ServerName> taken) {
+        taken.forEach(name -> names.add(name.text()));
+        return this;
+    }
+
     /** This many arbiters: first those declared for the site, then new ones like the last of them. */
     public List<ServerModel> arbiters(int count) {
         var result =
@@ -48,13 +55,19 @@ public final class ReserveFactory {
         return result;
     }
 
+    /** This many arbiters beyond those that the site declares. */
+    public List<ServerModel> newArbiters(int count) {
+        int declared = declared(Role.ARBITER).size();
+        return arbiters(declared + count).subList(declared, declared + count);
+    }
+
     /** Stand-ins for these servers; a stand-in that the site declares is used where there is one. */
     public List<ServerModel> standIns(List<ServerName> lost) {
         return lost.stream()
                 .map(name -> declared(Role.STAND_IN).stream()
                         .filter(s -> s.name().equals(name))
                         .findFirst()
-                        .orElseGet(() -> made(pattern(), name, Role.STAND_IN, List.of(unique(name)))))
+                        .orElseGet(() -> made(pattern(), name, Role.STAND_IN, standInTags(name))))
                 .toList();
     }
 
@@ -97,6 +110,15 @@ public final class ReserveFactory {
         return cluster.uniqueTag().prefix() + name;
     }
 
+    /** Only tags tell a running stand-in from the drained server of the same name, so they must differ. */
+    private List<String> standInTags(ServerName name) {
+        List<String> tags = List.of(unique(name));
+        boolean ambiguous = cluster.server(name)
+                .filter(original -> Tag.sameOpen(original.tags(), tags))
+                .isPresent();
+        return ambiguous ? List.of(unique(name), "stand-in") : tags;
+    }
+
     /** Tags that no placement asks for: those of a declared arbiter, or values that no server has. */
     private List<String> nowhere(ServerName name, ServerModel like) {
         String prefix = cluster.uniqueTag().prefix();
@@ -133,7 +155,7 @@ public final class ReserveFactory {
                 like.syncInterval(),
                 tags,
                 like.extra(),
-                like.path(),
+                Path.ROOT,
                 false);
     }
 

@@ -6,6 +6,7 @@ import io.stretchc.language.topology.ServerSpec;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
@@ -20,6 +21,17 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
     /** The same topology with other streams. */
     public ResolvedTopology withStreams(Collection<StreamSpec> streams) {
         return new ResolvedTopology(source.withStreams(streams), backbone, leafClusters, doubts);
+    }
+
+    /** The same topology with further standby servers. One that it has already, by name and role, is not added again. */
+    public ResolvedTopology withStandbys(List<ServerModel> standbys) {
+        var reserves = new ArrayList<>(backbone.reserves());
+        for (ServerModel standby : standbys) {
+            if (reserves.stream().noneMatch(r -> r.name().equals(standby.name()) && r.role() == standby.role())) {
+                reserves.add(standby);
+            }
+        }
+        return new ResolvedTopology(source, backbone.withReserves(reserves), leafClusters, doubts);
     }
 
     /** Returns whether the servers of a cluster are unknown, because the schema refused the part that lists them. */

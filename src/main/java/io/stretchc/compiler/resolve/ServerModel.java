@@ -80,6 +80,11 @@ public record ServerModel(
         return !host.isEmpty();
     }
 
+    /** Returns whether it is an arbiter or a stand-in that {@link ReserveFactory} made, and that the file does not have. */
+    public boolean derived() {
+        return role.votesOnly() && declared() && path.equals(Path.ROOT);
+    }
+
     /** The address at which clients reach it. */
     public HostPort client() {
         return new HostPort(host, ports.client());

@@ -7,6 +7,7 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Copy;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.Action;
@@ -34,12 +35,14 @@ record Completion(Facts facts, Steps steps) {
         var copying = new CopyingStreams(facts.snapshot);
         resumeCopying(copying);
         leadAtHome();
-        var all = new ArrayList<>(warnings);
+        var all = new ArrayList<>(UnknownVersions.warnings(facts, steps.all()));
+        all.addAll(warnings);
         if (!scenario.recovers()) { // which is refused then
             all.addAll(tight());
         }
         all.addAll(forgotten());
         all.addAll(leftOut());
+        derivedStandbys().ifPresent(all::add);
         var consumers = new ConsumerLosses(facts, scenario, steps.all());
         consumers.unlisted().forEach(all::add);
         long gigabytes = steps.moves.stream()
@@ -83,6 +86,27 @@ record Completion(Facts facts, Steps steps) {
                         .map(c -> LossReport.stray(f, c))
                         .or(() -> sites && steps.changes(f) ? spread.fewer(f, steps, end) : Optional.empty())
                         .stream());
+    }
+
+    /** Says where the standby servers will run that the plan starts although the topology does not declare them. */
+    private Optional<String> derivedStandbys() {
+        List<String> places = facts.cluster().reserves().stream()
+                .filter(ServerModel::derived)
+                .filter(standby -> steps.all().stream()
+                        .map(Step::action)
+                        .anyMatch(a ->
+                                a.role() == standby.role() && standby.name().equals(a.starts())))
+                .map(standby -> Quote.text(
+                        "%s `%s` at %s (route port %s)",
+                        standby.role().title(),
+                        standby.name(),
+                        standby.client(),
+                        standby.route().port()))
+                .toList();
+        return places.isEmpty() ? Optional.empty() : Optional.of(Quote.text("""
+                This plan starts standby servers that the topology does not declare: %s. `apply` writes their
+                configurations. Check that these ports are free and open, and that the host has any certificates and
+                variables that they need.""", String.join(", ", places)));
     }
 
     /** Streams with sources that are scaled to one replica where the release does not finish what it is copying. */

@@ -2,6 +2,8 @@ package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.Generations;
+import io.stretchc.cluster.status.RunningStandbys;
+import io.stretchc.compiler.check.DerivedStandbys;
 import io.stretchc.compiler.resolve.LostTogether;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -41,9 +43,15 @@ public record PlanInput(
         return new PlanInput(other, source, snapshot, fingerprint, technique, backups, unused);
     }
 
-    /** The same input for a plan about these servers or sites; the topology need not have them. */
+    /** The same input for a plan about these servers or sites; the topology need not have them, nor the standby servers for their loss. */
     public PlanInput about(@Nullable SiteName together) {
-        return together == null ? this : with(LostTogether.withUndeclared(topology, together));
+        if (together == null) {
+            return this;
+        }
+        List<ServerModel> standbys = snapshot.release()
+                .map(version -> new DerivedStandbys(topology, version).forLossOf(together))
+                .orElse(List.of());
+        return with(LostTogether.withUndeclared(topology.withStandbys(standbys), together));
     }
 
     /**
@@ -80,6 +88,13 @@ public record PlanInput(
             ClusterSnapshot snapshot,
             String fingerprint,
             @Nullable Technique technique) {
-        this(topology, source, snapshot, fingerprint, technique, new TreeMap<>(), List.of());
+        this(
+                RunningStandbys.addTo(topology, snapshot),
+                source,
+                snapshot,
+                fingerprint,
+                technique,
+                new TreeMap<>(),
+                List.of());
     }
 }

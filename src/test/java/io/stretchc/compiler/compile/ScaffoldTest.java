@@ -42,16 +42,9 @@ class ScaffoldTest {
 
     @ParameterizedTest
     @CsvSource({"2.9.10,3", "2.10.27,1", "2.10.27,3", "2.11.17,5", "2.12.8,3", "2.12.15,3", "2.14.5,2"})
-    void whatIsToBeKeptReadyStandsThereAndIsEnough(String version, int servers) {
+    void aFirstTopologyDeclaresTheStandbyServersForTheLossOfEachSite(String version, int servers) {
         String yaml = new Scaffold("FIRST", List.of("east", "west"), servers, version).render(Topologies.templates());
 
-        String ready = yaml.replace("    # arbiters:", "    arbiters:")
-                .replace("    # stand_ins:", "    stand_ins:")
-                .replace("    #   - {", "      - {");
-
-        assertThat(Topologies.check(yaml))
-                .filteredOn(d -> d.code() == Code.QM102)
-                .hasSize(2);
-        assertThat(Topologies.check(ready)).noneMatch(d -> d.code() == Code.QM102 || d.severity() == Severity.ERROR);
+        assertThat(Topologies.check(yaml)).noneMatch(d -> d.code() == Code.QM102 || d.severity() == Severity.ERROR);
     }
 }

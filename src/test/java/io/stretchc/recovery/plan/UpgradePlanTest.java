@@ -34,6 +34,23 @@ class UpgradePlanTest {
     }
 
     @Test
+    void anUnknownTargetVersionIsAWarningOfThePlan() {
+        assertThat(LostSite.planned(upgrade(SilentServer.world("2.15.3"), "2.99.0"))
+                        .warnings())
+                .anySatisfy(w -> assertThat(w).contains("installs nats-server 2.99.0, which is unknown"));
+        assertThat(LostSite.planned(upgrade(SilentServer.world("2.15.1"), "2.15.3"))
+                        .warnings())
+                .noneSatisfy(w -> assertThat(w).contains("unknown to"));
+    }
+
+    @Test
+    void anUnknownRunningVersionIsAWarningOfThePlan() {
+        assertThat(LostSite.planned(upgrade(SilentServer.world("2.14.99"), "2.15.3"))
+                        .warnings())
+                .anySatisfy(w -> assertThat(w).contains("Servers run nats-server 2.14.99, which is unknown"));
+    }
+
+    @Test
     void aSilentServerIsStartedFirst() {
         assertThat(refusals(SilentServer.world("2.12.15", "us_2"), "2.14.10"))
                 .extracting(Refusal::reason)

@@ -1,0 +1,56 @@
+package io.stretchc.application.apply;
+
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.Resources;
+import io.stretchc.compiler.check.DerivedStandbys;
+import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.compile.ConfigFile;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/** The standby servers that a plan starts or stops although the topology does not declare them. */
+final class PlannedStandbys {
+    private PlannedStandbys() {}
+
+    /** Derives them again, as the planner did. */
+    static List<ServerModel> of(Plan plan, ResolvedTopology topology) {
+        return new DerivedStandbys(topology, plan.version())
+                .all().stream()
+                        .filter(standby -> plan.steps().stream()
+                                .map(Step::action)
+                                .anyMatch(action -> action.role() == standby.role()
+                                        && standby.name().equals(action.server())))
+                        .toList();
+    }
+
+    /** Writes their configurations beside the compiled ones, as {@code stretchc arbiter} does. */
+    static void writeConfigurations(ClusterModel cluster, Path out, Console console) throws ApplyFailure {
+        for (ConfigFile file : new ConfigCompiler(Resources.templates()).servers(cluster, ServerModel::derived)) {
+            Path path = out.resolve(file.path());
+            if (!Files.isDirectory(out.resolve(cluster.directory()))) {
+                return; // nothing was compiled here; the driver reports the missing files
+            }
+            try {
+                if (!Files.isRegularFile(path) || !Files.readString(path).equals(file.text())) {
+                    Files.createDirectories(Objects.requireNonNull(path.getParent()));
+                    AtomicFile.write(path, file.text());
+                    console.say("Wrote " + path + " for a standby server that the topology does not declare.");
+                }
+            } catch (IOException e) {
+                throw ApplyFailure.refused("""
+                        No changes were made: the configuration %s of a standby server cannot be written. Check the
+                        permissions of its directory, or name a writable copy with `--out`.""", path);
+            }
+        }
+    }
+}

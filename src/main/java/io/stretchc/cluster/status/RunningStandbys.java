@@ -1,0 +1,26 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.check.DerivedStandbys;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.Tag;
+
+/** Recognises the {@linkplain DerivedStandbys derived standby servers} that a failover has started. */
+public final class RunningStandbys {
+    private RunningStandbys() {}
+
+    /** The topology as if it declared those that run. A server with the same name but other tags is not one of them. */
+    public static ResolvedTopology addTo(ResolvedTopology topology, ClusterSnapshot seen) {
+        return seen.release()
+                .map(version -> topology.withStandbys(new DerivedStandbys(topology, version)
+                        .all().stream().filter(standby -> runs(standby, seen)).toList()))
+                .orElse(topology);
+    }
+
+    private static boolean runs(ServerModel standby, ClusterSnapshot seen) {
+        return seen.server(standby.name())
+                .filter(server -> Tag.same(server.tags(), standby.tags()))
+                .isPresent();
+    }
+}

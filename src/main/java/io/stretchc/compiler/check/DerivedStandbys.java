@@ -1,0 +1,89 @@
+package io.stretchc.compiler.check;
+
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.ReserveFactory;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.Site;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.release.Technique;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The arbiters and stand-ins that a failover needs and the topology does not declare. They follow from the topology and the
+ * version alone, so {@code arbiter}, {@code plan}, {@code apply} and {@code status} all arrive at the same servers.
+ */
+public final class DerivedStandbys {
+    private final ClusterModel cluster;
+    private final Map<SiteName, List<ServerModel>> byLostSite = new LinkedHashMap<>();
+
+    /** Derives them for the loss of each site. Servers that were derived for this topology before are ignored. */
+    public DerivedStandbys(ResolvedTopology topology, ServerVersion version) {
+        ClusterModel backbone = topology.backbone();
+        cluster = backbone.withReserves(
+                backbone.reserves().stream().filter(r -> !r.derived()).toList());
+        List<Site> sites = topology.source().sites();
+        for (Site lost : sites) {
+            var reserves = RecoveryReserves.against(cluster, lost.name(), version);
+            if (reserves.stopped() && !reserves.enough()) {
+                survivor(sites, lost).ifPresent(site -> byLostSite.put(lost.name(), missing(reserves, site)));
+            }
+        }
+    }
+
+    /** All of them. */
+    public List<ServerModel> all() {
+        var all = new ArrayList<ServerModel>();
+        byLostSite.values().forEach(all::addAll);
+        return all;
+    }
+
+    /**
+     * Those for the loss of one whole site; none for any other set of servers, which may include their host.
+     *
+     * @param lost the name of the site, or the names of all its servers as {@link LostTogether} joins them
+     */
+    public List<ServerModel> forLossOf(SiteName lost) {
+        Set<String> parts = Set.copyOf(LostTogether.parts(lost));
+        return byLostSite.entrySet().stream()
+                .filter(e -> e.getKey().equals(lost) || parts.equals(serverNames(e.getKey())))
+                .flatMap(e -> e.getValue().stream())
+                .toList();
+    }
+
+    private Set<String> serverNames(SiteName site) {
+        return Set.copyOf(
+                cluster.in(site).stream().map(server -> server.name().text()).toList());
+    }
+
+    /** The first other site that has a voter. */
+    private Optional<Site> survivor(List<Site> sites, Site lost) {
+        return sites.stream()
+                .filter(site -> !site.equals(lost))
+                .filter(site -> cluster.in(site.name()).stream().anyMatch(ServerModel::votes))
+                .findFirst();
+    }
+
+    private List<ServerModel> missing(RecoveryReserves reserves, Site survivor) {
+        var factory = new ReserveFactory(cluster, survivor).avoiding(ServerModel.names(all()));
+        Technique technique = Technique.bestOn(reserves.version());
+        return switch (technique) {
+            case ARBITER, NEW_SERVERS -> factory.newArbiters(reserves.further(technique) - reserves.arbiters());
+            case STAND_INS -> {
+                List<ServerName> uncovered = reserves.lost().stream()
+                        .filter(name -> !reserves.standIns().contains(name))
+                        .toList();
+                yield factory.standIns(uncovered);
+            }
+            case RESCUE -> List.of();
+        };
+    }
+}
