@@ -75,7 +75,7 @@ class ConnectorTest {
         private static final String INFO =
                 "INFO {\"server_id\":\"N1\",\"version\":\"2.12.15\",\"auth_required\":true,\"max_payload\":1024}\r\n";
 
-        private final ServerSocket listener = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"));
+        private final ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         private final AtomicInteger authentications = new AtomicInteger();
         private final List<Reply> replies;
 
