@@ -24,7 +24,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Servers of {{ $labels.site }} run, but are cut off from {{ $labels.cluster }}"
-          description: Repair the network. Do not force a quorum on one side while the other side may accept messages.
+          description: Run `stretchc status` before you repair the network, to rule out a split-brain. Do not force a quorum on one side while the other side may accept messages.
 
       - alert: JetStreamServerSilent
         expr: stretchc_server_up == 0 and on (cluster, site) max by (cluster, site) (stretchc_server_up) == 1
@@ -43,11 +43,13 @@ groups:
           description: Most often its disk is full. Make room, then restart the server with the same store.
 
       - alert: JetStreamMetaSplit
-        expr: stretchc_meta_rescue == 1 and on (cluster) max by (cluster) (stretchc_server_cut_off) == 1
+        expr: >-
+          max by (cluster) (stretchc_cluster_state{state="split"}) == 1
+          or on (cluster) (stretchc_meta_rescue == 1 and on (cluster) max by (cluster) (stretchc_server_cut_off) == 1)
         labels: { severity: critical }
         annotations:
-          summary: "One side of {{ $labels.cluster }} has a quorum of its own, while servers on the other side still run"
-          description: Both sides may accept messages that the other side does not have. Stop the servers of one side before you repair the network.
+          summary: "Split-brain in {{ $labels.cluster }}: one side has its own quorum, and servers on the other side still run"
+          description: Repairing the network deletes messages that one side has acknowledged. First stop the side that `stretchc status` names, and copy its stores.
 
       - alert: JetStreamMetaNoQuorum
         expr: stretchc_cluster_state{state="no_meta_quorum"} == 1

@@ -10,6 +10,7 @@ import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CensusText;
 import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.Survey;
 import io.stretchc.nats.LoginFault;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,11 @@ final class LookOptions extends Options {
     /** Observes the cluster, or reads the snapshot. */
     ClusterSnapshot look(Console console, LiveSource live) throws QueryFault, LoginFault {
         return snapshot.get() == null ? live.look() : SnapshotFile.read(snapshot.get(), console);
+    }
+
+    /** The same with every partition of a live cluster, for commands that report a split-brain instead of refusing. */
+    Survey survey(Console console, LiveTopology topology, LiveSource live) throws QueryFault, LoginFault {
+        return live() ? live.survey() : Survey.of(topology.topology(), look(console, live));
     }
 
     /**

@@ -16,6 +16,7 @@ import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
 import io.stretchc.cluster.status.Generations;
 import io.stretchc.cluster.status.StatusReader;
+import io.stretchc.cluster.status.Survey;
 import io.stretchc.nats.LoginFault;
 import io.stretchc.render.JsonStatus;
 import io.stretchc.render.MetricsStatus;
@@ -88,12 +89,13 @@ final class StatusCommand extends Command {
 
     private ExitCode once(View view, LiveSource live, @Nullable SavedStreams saved) throws QueryFault, LoginFault {
         Console console = view.console();
-        ClusterSnapshot seen = options.look(console, live);
+        Survey survey = options.survey(console, view.topology(), live);
+        ClusterSnapshot seen = survey.snapshot();
         LiveTopology there = view.topology().adopting(seen);
         if (LookOptions.refuses(console, there.census(seen))) {
             return ExitCode.REFUSED;
         }
-        ClusterStatus status = view.status(seen);
+        ClusterStatus status = view.status(survey);
         Generations.of(view.topology().topology(), seen).notes().forEach(console::say);
         console.print(
                 format.get() == Format.openmetrics
@@ -110,11 +112,12 @@ final class StatusCommand extends Command {
 
     private String block(View view, LiveSource live) {
         try {
-            ClusterSnapshot seen = live.look();
+            Survey survey = live.survey();
+            ClusterSnapshot seen = survey.snapshot();
             Census census = view.topology().adopting(seen).census(seen);
             return census.twoClusters()
                     ? nothing("refused", String.join(" ", CensusText.of(census)))
-                    : render(view.console(), view.status(seen));
+                    : render(view.console(), view.status(survey));
         } catch (QueryFault | LoginFault e) {
             return nothing("out of reach", e.getMessage());
         }
@@ -126,9 +129,10 @@ final class StatusCommand extends Command {
             LiveTopology topology,
             @Nullable ClusterSnapshot before,
             String typed) {
-        ClusterStatus status(ClusterSnapshot seen) {
+        ClusterStatus status(Survey survey) {
+            ClusterSnapshot seen = survey.snapshot();
             var next = DueChoice.next(console, topology, seen, typed);
-            return StatusReader.read(topology.adopting(seen).topology(), seen, before, typed, next);
+            return StatusReader.read(topology.adopting(seen).topology(), survey, before, typed, next);
         }
     }
 

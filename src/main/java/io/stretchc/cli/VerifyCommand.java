@@ -54,7 +54,7 @@ final class VerifyCommand extends Command {
     private ExitCode verify(Console console, LiveTopology topology, LiveSource live, String typed)
             throws QueryFault, LoginFault {
         ClusterSnapshot before = since.read(console, topology);
-        ClusterSnapshot now = options.look(console, live);
+        ClusterSnapshot now = options.survey(console, topology, live).snapshot();
         Configurations running = RunningSettings.of(topology, now, configurations.get(), console);
         ClusterSnapshot earlier = null;
         for (int looks = 1; ; looks++) {
@@ -77,7 +77,7 @@ final class VerifyCommand extends Command {
                 return broken ? ExitCode.DIFFERENT : ExitCode.OK;
             }
             earlier = now;
-            now = live.look();
+            now = live.survey().snapshot();
         }
     }
 

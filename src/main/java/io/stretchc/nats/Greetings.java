@@ -87,7 +87,7 @@ public final class Greetings {
     }
 
     /** The same, when also a server had had its chance whose first packet was lost. */
-    List<Greeting> repeated() {
+    public List<Greeting> repeated() {
         return within(REPEATED);
     }
 

@@ -19,7 +19,8 @@ public final class JsonStatus {
                 "", status,
                 "state", status.state().title(),
                 "servers", status.servers().stream().map(JsonStatus::server).toList(),
-                "faults", Optional.empty());
+                "faults", Optional.empty(),
+                "split_brain", Optional.ofNullable(status.splitBrain()));
     }
 
     /** One JSON document that says why there is no status. */

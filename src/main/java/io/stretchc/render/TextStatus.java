@@ -7,6 +7,7 @@ import io.stretchc.cluster.status.NextStep;
 import io.stretchc.cluster.status.Problem;
 import io.stretchc.cluster.status.ServerStatus;
 import io.stretchc.cluster.status.SiteStatus;
+import io.stretchc.cluster.status.SplitBrain;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.platform.json.JsonResult;
@@ -28,6 +29,9 @@ public record TextStatus(Screen screen) {
         var text = new TextLines();
         String headline = status.headline().replaceFirst(status.state().title(), painted(status.state()));
         text.add(screen.paragraph("", "  ", Quote.plain(status.cluster()) + "  " + headline + ".") + "\n");
+        if (status.splitBrain() != null) {
+            text.add(sides(status.splitBrain()) + "\n");
+        }
         meta(status.meta(), text);
         text.add("\n" + sites(status.sites()) + "\n" + servers(status.servers()));
         troubles(status, text);
@@ -51,6 +55,24 @@ public record TextStatus(Screen screen) {
             case RESCUED, NO_META_QUORUM, SPLIT -> 31;
         };
         return Matcher.quoteReplacement(screen.painted(colour, state.title()));
+    }
+
+    private String sides(SplitBrain split) {
+        var table = screen.table().add("SIDE", "META LEADER", "SERVERS");
+        boolean known = split.sides().stream().anyMatch(SplitBrain.Side::lost);
+        String other = known ? "surviving" : "undecided";
+        for (SplitBrain.Side side : split.sides()) {
+            List<String> names = side.servers().stream()
+                    .map(s -> Quote.plain(s.name().text()) + (s.standIn() ? " (stand-in)" : ""))
+                    .toList();
+            table.add(
+                    side.lost() ? "declared lost" : other,
+                    side.metaLeader() == null
+                            ? "-"
+                            : Quote.plain(side.metaLeader().text()),
+                    String.join(", ", names));
+        }
+        return table.text("");
     }
 
     private static void meta(MetaStatus meta, TextLines text) {

@@ -12,6 +12,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.Greetings;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.Logins;
 import io.stretchc.recovery.run.Clock;
@@ -84,6 +85,11 @@ public final class LiveCluster implements AutoCloseable {
             }
         });
         return new ClusterSnapshot(seen.cluster(), seen.domain(), seen.servers(), seen.meta(), seen.streams(), gaps);
+    }
+
+    /** The greetings at the addresses of the system account, from when the connection was made. */
+    Greetings greetings() {
+        return system.greetings();
     }
 
     /** The connection to an account, if the login succeeded. */

@@ -3,20 +3,27 @@ package io.stretchc.application.session;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.SplitBrain;
+import io.stretchc.cluster.status.Survey;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.nats.Credentials;
+import io.stretchc.nats.Greetings;
 import io.stretchc.nats.LoginFault;
 import io.stretchc.nats.Logins;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes a live cluster again and again over connections that stay open. After a fault the next observation connects again, since the servers behind the connection may be gone for good.
+ * Observes a live cluster repeatedly over connections that stay open. After a fault the next observation reconnects, since
+ * the servers behind the connection may be permanently lost.
  */
 public final class LiveSource implements AutoCloseable {
     private final Connection connection;
     private final Console console;
     private final ResolvedTopology topology;
-    private @Nullable LiveCluster live;
+    private @Nullable Session session;
+
+    private record Session(LiveCluster cluster, PartitionSearch search) {}
 
     public LiveSource(Connection connection, Console console, ResolvedTopology topology) {
         this.connection = connection;
@@ -24,43 +31,54 @@ public final class LiveSource implements AutoCloseable {
         this.topology = topology;
     }
 
-    /**
-     * Observes the cluster. Which servers accept connections was noted when the connections were opened; a server that died since would look as if it were cut off, so that only new connections report it.
-     */
+    /** Observes the cluster. A split-brain ends the command, since neither side stands for the whole cluster. */
     public ClusterSnapshot look() throws QueryFault, LoginFault {
-        boolean fresh = live == null;
-        ClusterSnapshot seen = observe();
-        if (!fresh && seen.servers().stream().anyMatch(ServerState::greetedOnly)) {
-            close();
-            return observe();
+        Survey survey = survey();
+        Optional<SplitBrain> split = survey.splitBrain();
+        if (split.isPresent()) {
+            console.say("refused: " + split.get().refusal());
+            throw new Ended(ExitCode.REFUSED, null);
         }
-        return seen;
+        survey.caveat().ifPresent(console::say);
+        return survey.snapshot();
     }
 
-    private ClusterSnapshot observe() throws QueryFault, LoginFault {
+    /** Observes every partition of the cluster that this machine reaches. */
+    public Survey survey() throws QueryFault, LoginFault {
         console.waits("the answers of the servers");
         try {
-            LiveCluster at = live;
-            if (at == null) {
-                Logins logins = connection.logins(console, topology);
-                if (logins.system().credentials() instanceof Credentials.UserJwt jwt) {
-                    jwt.ending(console.clock().now()).ifPresent(console::say);
+            Session open = session;
+            if (open != null) {
+                ClusterSnapshot seen = open.cluster().observe(LiveCluster.expected(topology));
+                if (seen.servers().stream().noneMatch(ServerState::greetedOnly)) {
+                    return open.search().around(seen, open.search()::probeGiven, open.search()::probeOthers);
                 }
-                at = LiveCluster.connect(console.clock(), logins);
-                live = at;
+                close(); // the greetings are as old as the connection: a server that died since would look partitioned
             }
-            return at.observe(LiveCluster.expected(topology));
+            return connectAndSurvey();
         } catch (QueryFault e) {
             close();
             throw e;
         }
     }
 
+    private Survey connectAndSurvey() throws QueryFault, LoginFault {
+        Logins logins = connection.logins(console, topology);
+        if (logins.system().credentials() instanceof Credentials.UserJwt jwt) {
+            jwt.ending(console.clock().now()).ifPresent(console::say);
+        }
+        var search = new PartitionSearch(topology, connection.lab(console, topology), logins, console.clock());
+        Greetings others = search.probeOthers(); // the wait for a dead site passes while the cluster is observed
+        LiveCluster cluster = LiveCluster.connect(console.clock(), logins);
+        session = new Session(cluster, search);
+        return search.around(cluster.observe(LiveCluster.expected(topology)), cluster::greetings, () -> others);
+    }
+
     @Override
     public void close() {
-        if (live != null) {
-            live.close();
-            live = null;
+        if (session != null) {
+            session.cluster().close();
+            session = null;
         }
     }
 }

@@ -172,7 +172,7 @@ public record ClusterSnapshot(
         return Stream.concat(
                         members().stream()
                                 .filter(s -> s.jetstream() == ServerState.JetStream.UNKNOWN)
-                                .filter(s -> !s.greetedOnly() || meta.hears(s.name()))
+                                .filter(s -> !s.greetedOnly() || (meta.hears(s.name()) && !answers(s.name())))
                                 .map(ServerState::name),
                         meta.members().stream()
                                 .map(Member::name)
@@ -181,6 +181,11 @@ public record ClusterSnapshot(
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** Returns whether a process with this name answers through the cluster; another one may only accept connections. */
+    private boolean answers(ServerName name) {
+        return servers.stream().anyMatch(s -> s.name().equals(name) && !s.greetedOnly());
     }
 
     /**

@@ -16,7 +16,7 @@ public enum ClusterState {
     RESCUED("rescued"),
     /** Fewer members of the meta group answer than a decision needs: nothing can be created, moved or removed. */
     NO_META_QUORUM("no meta quorum"),
-    /** More than one server claims to be the leader of the meta group. */
+    /** Split-brain: partitions have diverged, or more than one server claims to be the leader of the meta group. */
     SPLIT("split");
 
     private final String title;

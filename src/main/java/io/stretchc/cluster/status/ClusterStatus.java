@@ -1,6 +1,7 @@
 package io.stretchc.cluster.status;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The status of a live cluster compared with its topology.
@@ -13,6 +14,7 @@ import java.util.List;
  * @param faults problems of servers and of the meta group, the worst first
  * @param warnings sentences about anything unusual
  * @param next the next steps, in the order in which to consider them
+ * @param splitBrain null unless partitions have diverged; everything else then describes one side
  */
 public record ClusterStatus(
         String cluster,
@@ -26,4 +28,5 @@ public record ClusterStatus(
         List<Problem> troubles,
         List<Problem> faults,
         List<String> warnings,
-        List<NextStep> next) {}
+        List<NextStep> next,
+        @Nullable SplitBrain splitBrain) {}

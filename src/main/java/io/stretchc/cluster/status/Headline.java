@@ -21,7 +21,7 @@ record Headline(Situation at) {
 
     ClusterState state() {
         MetaStatus meta = at.meta();
-        if (at.census().twoLeaders()) {
+        if (at.splitBrain() != null || at.census().twoLeaders()) {
             return ClusterState.SPLIT;
         }
         if (meta.size() > 0 && !meta.quorate()) {
@@ -46,6 +46,10 @@ record Headline(Situation at) {
     }
 
     String sentence() {
+        SplitBrain split = at.splitBrain();
+        if (split != null) {
+            return "split-brain: " + split.summary();
+        }
         ClusterState state = state();
         List<ServerName> claims = at.census().claims();
         String reason = switch (state) {

@@ -4,6 +4,7 @@ import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data from which the state, the headline and the next steps are derived.
@@ -16,7 +17,8 @@ record Situation(
         List<SiteStatus> sites,
         List<ServerStatus> servers,
         List<Problem> troubles,
-        List<String> doubled) {
+        List<String> doubled,
+        @Nullable SplitBrain splitBrain) {
     Census census() {
         return evidence.census();
     }

@@ -46,19 +46,36 @@ public final class StatusReader {
             @Nullable ClusterSnapshot since,
             String ending,
             List<NextStep> due) {
-        var e = new Evidence(topology, snapshot, null, since, Configurations.UNKNOWN);
+        return read(topology, Survey.of(topology, snapshot), since, ending, due);
+    }
+
+    /** The same for a cluster that may have several partitions. In a split-brain, the only next step is to end it. */
+    public static ClusterStatus read(
+            ResolvedTopology topology,
+            Survey survey,
+            @Nullable ClusterSnapshot since,
+            String ending,
+            List<NextStep> due) {
+        SplitBrain split = survey.splitBrain().orElse(null);
+        var e = new Evidence(topology, survey.snapshot(), null, since, Configurations.UNKNOWN);
         List<Problem> troubles = Invariants.troubles(e);
         MetaStatus meta = MetaStatus.of(e, troubles);
         List<SiteStatus> sites =
                 topology.source().sites().stream().map(s -> site(e, s)).toList();
         List<ServerStatus> servers = servers(e);
-        var at = new Situation(e, meta, sites, servers, troubles, doubled(e));
+        var at = new Situation(e, meta, sites, servers, troubles, doubled(e), split);
         var headline = new Headline(at);
         long undeclared = e.now().streams().stream()
                 .filter(s -> e.declared().of(s).isEmpty())
                 .count();
-        var next = new ArrayList<>(due);
-        new PersonSteps(at, ending, next).add();
+        var next = new ArrayList<NextStep>();
+        survey.caveat().ifPresent(caveat -> next.add(new NextStep(caveat, null)));
+        if (split == null) {
+            next.addAll(due);
+            new PersonSteps(at, ending, next).add();
+        } else {
+            next.add(new NextStep(split.advice() + " To check that they have stopped:", "stretchc status " + ending));
+        }
         if (next.isEmpty()) {
             next.add(new NextStep("Check the invariants one by one:", "stretchc verify " + ending));
         }
@@ -74,7 +91,8 @@ public final class StatusReader {
                 troubles.stream().filter(t -> !t.reason().ofServers()).toList(),
                 troubles.stream().filter(t -> t.reason().ofServers()).toList(),
                 warnings(e, troubles),
-                next);
+                next,
+                split);
     }
 
     /** A stand-in and its server have other tags, and so tell their hosts. */
@@ -105,9 +123,16 @@ public final class StatusReader {
         long reserves = e.who().guests().stream()
                 .filter(s -> e.who().has(s, m -> site.name().equals(m.site())))
                 .count();
-        long cutOff = expected.stream().filter(e.census().cutOff()::contains).count();
+        long cutOff = expected.stream().filter(n -> partitioned(e, n)).count();
         return new SiteStatus(
                 site.name(), expected.size(), (int) answering, (int) reserves, (int) cutOff, site.preferredLeader());
+    }
+
+    /** Returns whether a server runs behind a partition, also while a stand-in answers under its name. */
+    private static boolean partitioned(Evidence e, ServerName name) {
+        return e.census().cutOff().contains(name)
+                || (e.census().doubles().contains(name)
+                        && e.now().members().stream().anyMatch(s -> s.name().equals(name) && s.greetedOnly()));
     }
 
     /** The servers of the topology, then those that only run; a stand-in has the name of the server that it replaces. */
@@ -131,7 +156,7 @@ public final class StatusReader {
                 model == null ? null : model.role(),
                 model == null ? null : model.site(),
                 seen != null,
-                e.census().cutOff().contains(name),
+                partitioned(e, name),
                 e.who().unheard().contains(name),
                 seen == null ? null : seen.version(),
                 seen == null ? null : seen.jetstream(),

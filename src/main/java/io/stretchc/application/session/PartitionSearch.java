@@ -1,0 +1,148 @@
+package io.stretchc.application.session;
+
+import io.stretchc.cluster.observe.ClusterQuery.Doorkeeper;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.Partition;
+import io.stretchc.cluster.status.Survey;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LabState;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.nats.Greeting;
+import io.stretchc.nats.Greetings;
+import io.stretchc.nats.Login;
+import io.stretchc.nats.Logins;
+import io.stretchc.nats.TlsFiles;
+import io.stretchc.recovery.run.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Finds the parts of a cluster that an observation through one server misses, by connecting to each running server that
+ * did not answer there.
+ */
+final class PartitionSearch {
+    private final ResolvedTopology topology;
+    private final Logins logins;
+    private final Clock clock;
+
+    /** The client addresses of all servers and standby servers; in a lab, those of the lab. */
+    private final List<String> declaredUrls;
+
+    PartitionSearch(ResolvedTopology topology, Optional<LabState> lab, Logins logins, Clock clock) {
+        this.topology = topology;
+        this.logins = logins;
+        this.clock = clock;
+        ClusterModel cluster = topology.backbone();
+        this.declaredUrls = lab.map(l -> l.servers().stream()
+                        .filter(s -> s.cluster().equals(cluster.name()))
+                        .map(LabServer::url))
+                .orElseGet(() -> cluster.all().filter(ServerModel::declared).map(cluster::url))
+                .distinct()
+                .toList();
+    }
+
+    /** Begins to probe the addresses of the credentials. */
+    Greetings probeGiven() {
+        return Greetings.at(logins.system().urls());
+    }
+
+    /** Begins to probe the addresses that only the topology names. */
+    Greetings probeOthers() {
+        return Greetings.at(declaredUrls.stream().filter(url -> !isGiven(url)).toList());
+    }
+
+    /**
+     * Completes an observation. The probes are used only if a server is missing in it.
+     *
+     * @param given the result of {@link #probeGiven}
+     * @param others the result of {@link #probeOthers}
+     */
+    Survey around(ClusterSnapshot seen, Supplier<Greetings> given, Supplier<Greetings> others) {
+        var first = new Partition(seen);
+        if (!seen.cluster().equals(topology.backbone().name()) || complete(first)) {
+            return Survey.of(topology, seen);
+        }
+        var partitions = new ArrayList<>(List.of(first));
+        var unqueried = new ArrayList<Survey.Unqueried>();
+        for (Greeting greeting : candidates(first, given.get(), others.get())) {
+            Optional<Doorkeeper> server = greeting.speaker();
+            if (server.isPresent()
+                    && partitions.stream().anyMatch(p -> p.contains(server.get().id()))) {
+                continue;
+            }
+            try {
+                Partition found = observeAt(greeting.url());
+                if (found.snapshot().cluster().equals(seen.cluster())
+                        && partitions.stream().noneMatch(found::overlaps)) {
+                    partitions.add(found);
+                }
+            } catch (QueryFault e) {
+                server.ifPresent(s ->
+                        unqueried.add(new Survey.Unqueried(new ServerName(s.name()), String.valueOf(e.getMessage()))));
+            }
+        }
+        return new Survey(topology, partitions, unqueried);
+    }
+
+    /** Returns whether every declared server answers itself, and not by a stand-in, and no other process was seen. */
+    private boolean complete(Partition partition) {
+        return partition.servers().size() == partition.snapshot().members().size()
+                && topology.backbone().servers().stream()
+                        .allMatch(declared -> partition.servers().stream()
+                                .anyMatch(
+                                        s -> s.name().equals(declared.name()) && Tag.same(s.tags(), declared.tags())));
+    }
+
+    /**
+     * The addresses at which a server of this cluster may run. Those of the topology count only if they lead to the cluster
+     * that was observed: {@code --server} may point at another installation of the same topology.
+     */
+    private List<Greeting> candidates(Partition observed, Greetings given, Greetings others) {
+        List<Greeting> declared = answers(others);
+        boolean sameInstallation = declaredUrls.stream().anyMatch(this::isGiven)
+                || declared.stream().flatMap(g -> g.speaker().stream()).anyMatch(s -> observed.contains(s.id()));
+        return Stream.concat(answers(given).stream(), sameInstallation ? declared.stream() : Stream.empty())
+                .filter(g -> g.speaker()
+                        .map(s -> s.cluster().equals(topology.backbone().name()))
+                        .orElseGet(() -> g.hangs() && logins.system().tls().first()))
+                .toList();
+    }
+
+    /** A server that expects the TLS handshake first sends no greeting, which takes longer to find out. */
+    private List<Greeting> answers(Greetings greetings) {
+        return logins.system().tls().first() ? greetings.all() : greetings.repeated();
+    }
+
+    private Partition observeAt(String url) throws QueryFault {
+        var accounts = new TreeMap<String, Login>();
+        logins.accounts().forEach((name, login) -> accounts.put(name, at(url, login)));
+        var there = new Logins(at(url, logins.system()), accounts, logins.wanting(), logins.origin());
+        try (var live = LiveCluster.connect(clock, there)) {
+            return new Partition(live.observe(LiveCluster.expected(topology)));
+        }
+    }
+
+    /** A name for the certificate applies only to the addresses that it was given with. */
+    private Login at(String url, Login login) {
+        TlsFiles tls = login.tls();
+        return login.at(List.of(url))
+                .with(isGiven(url) ? tls : new TlsFiles(tls.ca(), tls.cert(), tls.key(), null, tls.first()));
+    }
+
+    private boolean isGiven(String url) {
+        return logins.system().urls().stream().anyMatch(u -> withoutScheme(u).equals(withoutScheme(url)));
+    }
+
+    private static String withoutScheme(String url) {
+        return url.replaceFirst("^.*://", "");
+    }
+}

@@ -1,0 +1,61 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.release.Quorum;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Servers of a cluster that reach each other. A cluster whose network is intact has one partition.
+ *
+ * @param snapshot the cluster as observed through one of these servers
+ */
+public record Partition(ClusterSnapshot snapshot) {
+    /** The servers of this partition. The snapshot may also list servers that only accept connections. */
+    public List<ServerState> servers() {
+        return snapshot.members().stream().filter(s -> !s.greetedOnly()).toList();
+    }
+
+    /** Returns whether the process with this server id is in this partition. */
+    public boolean contains(String serverId) {
+        return servers().stream().anyMatch(s -> s.now().id().equals(serverId));
+    }
+
+    /** Returns whether both have a process in common, as when only a single route is missing. */
+    public boolean overlaps(Partition other) {
+        return other.servers().stream().anyMatch(s -> contains(s.now().id()));
+    }
+
+    /** The meta leader, if a quorum is in this partition. A leader that lost its quorum keeps its title for a while. */
+    Optional<ServerName> metaLeader() {
+        return Optional.ofNullable(snapshot.meta().now().leader())
+                .filter(leader -> present(snapshot.meta().members()) >= snapshot.quorum());
+    }
+
+    /** Returns whether a stream has a leader and a quorum in this partition. */
+    boolean acceptsWrites(StreamState stream) {
+        return stream.now().leader() != null
+                && present(stream.members()) >= Quorum.of(stream.members().size());
+    }
+
+    boolean rescueActive() {
+        return servers().stream()
+                .anyMatch(s -> s.now().meta() != null && s.now().meta().rescue());
+    }
+
+    boolean holdsReplicas(ServerState server) {
+        return snapshot.streams().stream().anyMatch(s -> s.copy(server.name()).isPresent());
+    }
+
+    private long present(List<Member> members) {
+        List<ServerName> running = snapshot.voters().stream()
+                .filter(s -> !s.greetedOnly() && s.jetstream() != ServerState.JetStream.DISABLED)
+                .map(ServerState::name)
+                .toList();
+        return members.stream().filter(m -> m.on(running)).count();
+    }
+}

@@ -1,0 +1,93 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.diag.Quote;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Tells a split-brain from a plain network partition, which heals without loss. Partitions have diverged if more than one
+ * has a quorum of the same Raft group, or if one has failed over from servers that run in another.
+ */
+record PartitionComparison(Standbys standbys, List<Partition> partitions) {
+    Optional<SplitBrain> splitBrain() {
+        if (partitions.size() < 2) {
+            return Optional.empty();
+        }
+        List<String> streams = streamsWithTwoLeaders();
+        long metaLeaders =
+                partitions.stream().filter(p -> p.metaLeader().isPresent()).count();
+        boolean failedOver =
+                partitions.stream().anyMatch(p -> others(p).stream().anyMatch(o -> replaced(p, o)));
+        if (streams.isEmpty() && metaLeaders < 2 && !failedOver) {
+            return Optional.empty();
+        }
+        return Optional.of(new SplitBrain(partitions.stream().map(this::side).toList(), streams));
+    }
+
+    /** Returns whether another partition has failed over from this one, and not also the other way round. */
+    boolean declaredLost(Partition partition) {
+        return others(partition).stream().anyMatch(o -> failedOver(o, partition) && !failedOver(partition, o));
+    }
+
+    private boolean failedOver(Partition survivor, Partition lost) {
+        return replaced(survivor, lost) || forcedQuorum(survivor);
+    }
+
+    /** Returns whether the survivor runs a stand-in for a server of the other partition, or has removed it as a peer. */
+    private boolean replaced(Partition survivor, Partition lost) {
+        if (survivor.metaLeader().isEmpty()) {
+            return false;
+        }
+        return lost.servers().stream()
+                .filter(s -> !standbys.isStandIn(s))
+                .anyMatch(s -> hasStandIn(survivor, s)
+                        || (!survivor.snapshot().meta().counts(s.name()) && lost.holdsReplicas(s)));
+    }
+
+    private boolean hasStandIn(Partition partition, ServerState original) {
+        return partition.servers().stream().anyMatch(s -> s.name().equals(original.name()) && standbys.isStandIn(s));
+    }
+
+    private boolean forcedQuorum(Partition partition) {
+        return partition.metaLeader().isPresent()
+                && (partition.rescueActive() || partition.servers().stream().anyMatch(standbys::isArbiter));
+    }
+
+    private List<String> streamsWithTwoLeaders() {
+        var writable = new TreeSet<String>();
+        var twice = new TreeSet<String>();
+        for (Partition partition : partitions) {
+            for (StreamState stream : partition.snapshot().streams()) {
+                String name = Quote.plain(stream.account()) + "/" + Quote.plain(stream.name());
+                if (partition.acceptsWrites(stream) && !writable.add(name)) {
+                    twice.add(name);
+                }
+            }
+        }
+        return List.copyOf(twice);
+    }
+
+    private SplitBrain.Side side(Partition partition) {
+        List<SplitBrain.Server> servers =
+                partition.servers().stream().map(this::server).toList();
+        return new SplitBrain.Side(servers, partition.metaLeader().orElse(null), declaredLost(partition));
+    }
+
+    private SplitBrain.Server server(ServerState server) {
+        boolean standIn = standbys.isStandIn(server);
+        Optional<ServerModel> declared = standIn ? Optional.empty() : standbys.regular(server.name());
+        return new SplitBrain.Server(
+                server.name(),
+                standIn,
+                declared.map(ServerModel::host).orElse(null),
+                declared.map(ServerModel::storeDir).orElse(null));
+    }
+
+    private List<Partition> others(Partition partition) {
+        return partitions.stream().filter(p -> !p.overlaps(partition)).toList();
+    }
+}

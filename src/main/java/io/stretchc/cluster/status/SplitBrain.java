@@ -1,0 +1,91 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.language.diag.Quote;
+import io.stretchc.language.topology.ServerName;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Partitions of one cluster that have diverged. When they reconnect, one side discards messages that it acknowledged.
+ *
+ * @param streams the streams that accept writes on more than one side, as {@code ACCOUNT/NAME}
+ */
+public record SplitBrain(List<Side> sides, List<String> streams) {
+    private static final int MOST_STREAMS_NAMED = 3;
+
+    /**
+     * The servers of one partition.
+     *
+     * @param metaLeader null if this side has no meta leader with a quorum
+     * @param lost whether another side has failed over from this one
+     */
+    public record Side(List<Server> servers, @Nullable ServerName metaLeader, boolean lost) {
+        private String names() {
+            return servers.stream()
+                    .map(s -> Quote.of(s.name()) + (s.standIn() ? " (stand-in)" : ""))
+                    .collect(Collectors.joining(", "));
+        }
+    }
+
+    /**
+     * A running server.
+     *
+     * @param host null for a standby server, and for one that the topology does not declare; the same for its store
+     */
+    public record Server(
+            ServerName name,
+            boolean standIn,
+            @Nullable String host,
+            @Nullable String store) {
+        private String location() {
+            return host == null || store == null
+                    ? Quote.of(name)
+                    : Quote.text("`%s` (host `%s`, store `%s`)", name, host, store);
+        }
+    }
+
+    /** The impact and its cause, without a final full stop. */
+    public String summary() {
+        String impact = streams.isEmpty()
+                ? "acknowledged messages can be lost"
+                : Quote.text("%s [stream accepts|streams accept] writes on both sides (%s)", streams.size(), named());
+        List<Side> lost = lostSides();
+        if (lost.isEmpty()) {
+            String all = sides.stream().map(Side::names).collect(Collectors.joining(" | "));
+            return impact + "; the cluster runs as separate sides: " + all;
+        }
+        String names = lost.stream().map(Side::names).collect(Collectors.joining(", "));
+        return impact + "; servers that were declared lost are running behind a partition: " + names;
+    }
+
+    /** What to do before the network is repaired. */
+    public String advice() {
+        List<Side> lost = lostSides();
+        String which = lost.isEmpty()
+                ? "Choose the side to keep, then stop every server of the other side"
+                : "First stop "
+                        + lost.stream()
+                                .flatMap(side -> side.servers().stream())
+                                .map(Server::location)
+                                .collect(Collectors.joining(", "));
+        return Quote.text("""
+                Do not repair the link yet: when the sides reconnect, one of them deletes messages that it
+                acknowledged. %s. Keep them stopped and copy their stores; `stretchc salvage` reads the messages from
+                such a copy. Only then repair the link.""", which);
+    }
+
+    /** Why a command does not act on this cluster, and what to do. */
+    public String refusal() {
+        return "Split-brain: " + summary() + ". " + advice();
+    }
+
+    private List<Side> lostSides() {
+        return sides.stream().filter(Side::lost).toList();
+    }
+
+    private String named() {
+        String first = Quote.all(streams.stream().limit(MOST_STREAMS_NAMED).toList());
+        return streams.size() > MOST_STREAMS_NAMED ? first + ", ..." : first;
+    }
+}

@@ -1,0 +1,51 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Tag;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells standby servers from regular ones by name and tags. It also recognises the arbiters and stand-ins that a failover
+ * derived, which the topology does not declare.
+ */
+record Standbys(ClusterModel cluster) {
+    /** The regular server or replacement that has this name. */
+    Optional<ServerModel> regular(ServerName name) {
+        return cluster.all()
+                .filter(s -> !s.role().votesOnly() && s.name().equals(name))
+                .findFirst();
+    }
+
+    boolean isStandIn(ServerName name, List<String> tags) {
+        return regular(name)
+                .filter(original -> isDeclaredStandIn(original, tags) || isDerivedStandIn(original, tags))
+                .isPresent();
+    }
+
+    boolean isStandIn(ServerState server) {
+        return isStandIn(server.name(), server.tags());
+    }
+
+    boolean isArbiter(ServerName name, List<String> tags) {
+        return regular(name).isEmpty() && tags.contains(Tag.NO_STREAMS);
+    }
+
+    boolean isArbiter(ServerState server) {
+        return isArbiter(server.name(), server.tags());
+    }
+
+    private boolean isDeclaredStandIn(ServerModel original, List<String> tags) {
+        return cluster.reserves(Role.STAND_IN).stream()
+                .anyMatch(s -> s.name().equals(original.name()) && s.standsIn(tags, original));
+    }
+
+    private boolean isDerivedStandIn(ServerModel original, List<String> tags) {
+        String unique = cluster.uniqueTag().prefix() + original.name();
+        return Tag.same(tags, List.of(unique, Tag.NO_STREAMS)) && !Tag.same(tags, original.tags());
+    }
+}

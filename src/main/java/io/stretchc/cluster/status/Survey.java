@@ -1,0 +1,78 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.diag.Quote;
+import io.stretchc.language.topology.ServerName;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Every part of a cluster that this machine reaches, whether or not the parts reach each other.
+ *
+ * @param partitions never empty; the first is that of the server to which the command connected
+ * @param unqueried servers outside these partitions that accept connections, but could not be queried
+ */
+public record Survey(ResolvedTopology topology, List<Partition> partitions, List<Unqueried> unqueried) {
+    /**
+     * A running server that could not be queried.
+     *
+     * @param reason a sentence
+     */
+    public record Unqueried(ServerName name, String reason) {}
+
+    /** The survey of a single observation. */
+    public static Survey of(ResolvedTopology topology, ClusterSnapshot snapshot) {
+        return new Survey(topology, List.of(new Partition(snapshot)), List.of());
+    }
+
+    /** The split-brain, if the partitions have diverged. */
+    public Optional<SplitBrain> splitBrain() {
+        return comparison().splitBrain();
+    }
+
+    /**
+     * The cluster as seen from the first partition that was not declared lost. Servers of other partitions appear in it as
+     * partitioned: running, with nothing known about their state.
+     */
+    public ClusterSnapshot snapshot() {
+        if (partitions.size() == 1) {
+            return partitions.get(0).snapshot();
+        }
+        PartitionComparison comparison = comparison();
+        ClusterSnapshot main = partitions.stream()
+                .filter(p -> !comparison.declaredLost(p))
+                .findFirst()
+                .orElse(partitions.get(0))
+                .snapshot();
+        var byId = new LinkedHashMap<String, ServerState>();
+        main.servers().forEach(s -> byId.put(s.now().id(), s));
+        partitions.stream()
+                .flatMap(p -> p.servers().stream())
+                .forEach(s -> byId.putIfAbsent(s.now().id(), partitioned(s)));
+        return main.with(List.copyOf(byId.values()), main.meta(), main.streams());
+    }
+
+    /** Says that a split-brain cannot be ruled out; empty if every running server was queried. */
+    public Optional<String> caveat() {
+        if (unqueried.isEmpty()) {
+            return Optional.empty();
+        }
+        List<ServerName> names = unqueried.stream().map(Unqueried::name).toList();
+        return Optional.of(Quote.text("""
+                Split-brain cannot be ruled out: %s [runs|run] outside the cluster and could not be queried. %s If a
+                failover declared any of these servers lost, stop it and copy its store before you repair the
+                link.""", names, unqueried.get(0).reason()));
+    }
+
+    private PartitionComparison comparison() {
+        return new PartitionComparison(new Standbys(topology.backbone()), partitions);
+    }
+
+    private static ServerState partitioned(ServerState server) {
+        var now = new ServerState.Now(server.now().id(), null, null, null, 0, 0);
+        return server.with(ServerState.JetStream.UNKNOWN, now);
+    }
+}

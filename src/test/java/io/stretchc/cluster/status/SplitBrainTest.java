@@ -1,0 +1,101 @@
+package io.stretchc.cluster.status;
+
+import static io.stretchc.cluster.status.TwoSites.running;
+import static io.stretchc.cluster.status.TwoSites.survey;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.language.topology.ServerName;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SplitBrainTest {
+    private static final NextStep REPAIR = new NextStep("Repair the link.", null);
+
+    @Test
+    void aPartitionWithStaleLeadersIsNoSplitBrain() {
+        Survey survey = survey(
+                running("b1", "b2").ledBy("b1").orders("b1", "a1", "a2"),
+                running("a1", "a2", "a3", "a4", "a5").ledBy("a1").orders("a1", "a2", "b1"));
+
+        assertThat(survey.splitBrain()).isEmpty();
+        assertThat(status(survey).servers()).filteredOn(ServerStatus::cutOff).hasSize(5);
+        assertThat(status(survey).next()).contains(REPAIR);
+    }
+
+    @Test
+    void theLostSiteIsNamedWhicheverSideIsObservedFirst() {
+        TwoSites lost = running().restarted("a1", "a2", "a3", "a4").ledBy("a1").orders("a1", "a2", "b1");
+        TwoSites survivors =
+                running("b1", "b2").standbys("a1", "a2", "a3").ledBy("b1").orders("b1", "b2");
+
+        for (Survey survey : List.of(survey(lost, survivors), survey(survivors, lost))) {
+            ClusterStatus status = status(survey);
+
+            assertThat(status.state()).isEqualTo(ClusterState.SPLIT);
+            assertThat(status.headline()).contains("1 stream accepts writes on both sides (`APP/ORDERS`)");
+            assertThat(status.meta().leader()).isEqualTo(new ServerName("b1"));
+            assertThat(status.next())
+                    .singleElement()
+                    .satisfies(step -> assertThat(step.text())
+                            .contains("Do not repair the link yet", "First stop `a1` (host `ha1`, store `/data/a1`)")
+                            .doesNotContain("b1"));
+        }
+    }
+
+    @Test
+    void aRemovedPeerThatRunsWithItsReplicasIsASplitBrainEvenWithoutAQuorum() {
+        Survey survey = survey(
+                running().restarted("a1").orders("a1", "a2", "b1"),
+                running("b1", "b2").members("b1", "b2").ledBy("b1"));
+
+        assertThat(survey.splitBrain().orElseThrow().sides())
+                .extracting(SplitBrain.Side::lost)
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void aNewServerWithoutRoutesIsNoSplitBrain() {
+        TwoSites cluster = running("b1", "b2").members("b1", "b2").ledBy("b1");
+
+        assertThat(survey(cluster, running().restarted("a1")).splitBrain()).isEmpty();
+    }
+
+    @Test
+    void aForgottenStandInDoesNotMakeTheClusterTheLostSide() {
+        TwoSites cluster = running("a1", "a2", "a3", "b1", "b2").ledBy("a1");
+
+        assertThat(survey(cluster, running().standbys("a1")).splitBrain()).isEmpty();
+    }
+
+    @Test
+    void theSideThatForcedItsQuorumIsTheSurvivor() {
+        Survey survey = survey(
+                running("a1", "a2", "a3", "a4").ledBy("a1"),
+                running("b1", "b2").rescued(2).ledBy("b1"));
+
+        assertThat(survey.splitBrain().orElseThrow().sides())
+                .extracting(SplitBrain.Side::lost)
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void theOperatorChoosesIfBothSidesFailedOver() {
+        Survey survey = survey(
+                running("a1", "a2").rescued(2).ledBy("a1"),
+                running("b1", "b2").rescued(2).ledBy("b1"));
+
+        assertThat(survey.splitBrain().orElseThrow().advice()).contains("Choose the side to keep");
+    }
+
+    @Test
+    void aServerThatCouldNotBeQueriedIsMentionedBeforeAnyRepair() {
+        var unqueried = List.of(new Survey.Unqueried(new ServerName("a1"), "TLS fails."));
+        var survey = new Survey(TwoSites.TOPOLOGY, survey(running("b1", "b2")).partitions(), unqueried);
+
+        assertThat(status(survey).next().get(0).text()).contains("Split-brain cannot be ruled out", "TLS fails.");
+    }
+
+    private static ClusterStatus status(Survey survey) {
+        return StatusReader.read(TwoSites.TOPOLOGY, survey, null, "topology.yaml", List.of(REPAIR));
+    }
+}
