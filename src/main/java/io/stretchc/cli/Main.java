@@ -28,8 +28,8 @@ public final class Main implements Runnable {
 
     /** In the order of the overview. */
     private static final List<String> COMMANDS = List.of("""
-            init import validate explain compile arbiter observe backup restore-stream salvage ok-to-stop simulate diff
-            drift graph status verify plan show apply lab drill generate-completion""".split("\\s+"));
+            init import validate explain compile arbiter observe backup restore-stream salvage ok-to-stop ok-to-start
+            simulate diff drift graph status verify plan show apply lab drill generate-completion""".split("\\s+"));
 
     private final Console console;
     private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
@@ -161,6 +161,7 @@ public final class Main implements Runnable {
             case "restore-stream" -> new RestoreStreamCommand().spec();
             case "salvage" -> new SalvageCommand().spec();
             case "ok-to-stop" -> new OkToStopCommand().spec();
+            case "ok-to-start" -> new OkToStartCommand().spec();
             case "simulate" -> new SimulateCommand().spec();
             case "diff" -> new DiffCommand().spec();
             case "drift" -> new DriftCommand().spec();

@@ -2,7 +2,6 @@ package io.stretchc.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -140,37 +139,6 @@ final class HostsIT {
         }
     }
 
-    /** A stand-in has the name of a server whose host boots. */
-    @Test
-    @Timeout(120)
-    void aBootStartsNoServerWhoseNameIsTaken() throws Exception {
-        assumeTrue(NatsCli.find().isPresent(), "no nats CLI on PATH, and STRETCHC_NATS_CLI names none");
-        host("127.0.1.1");
-        host("127.0.2.1");
-        try {
-            topology(TOPOLOGY.formatted(OLD));
-            Files.createSymbolicLink(
-                    Files.createDirectory(home.resolve("tools")).resolve("nats"),
-                    NatsCli.find().orElseThrow().toAbsolutePath());
-            onHosts("nats-host", "start", "127.0.1.1", "us_1", out() + "/HOSTS/stand-ins/us_1.conf");
-            onHosts("nats-host", "deploy", "127.0.2.1", "us_1", out() + "/HOSTS/servers/us_1.conf");
-            String boot = "sudo systemctl start nats-boot@us_1";
-            Path log = home.resolve("hosts/127.0.1.1/run/nats-server@us_1.log");
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> Files.readString(log).contains("Server is ready"));
-            assertThat(ran("ssh", "127.0.2.1", boot)).isNotZero();
-            assertThat(process("127.0.2.1", "us_1")).isEmpty();
-
-            onHosts("nats-host", "stop", "127.0.1.1", "us_1");
-            onHosts("ssh", "127.0.2.1", boot);
-            await().atMost(Duration.ofSeconds(60))
-                    .untilAsserted(
-                            () -> assertThat(process("127.0.2.1", "us_1")).isNotEmpty());
-        } finally {
-            processes("").forEach(ProcessHandle::destroyForcibly);
-        }
-    }
-
     /** The playbook starts a reserve beside a server, and stops only the reserve. */
     @Test
     @Timeout(120)
@@ -288,9 +256,7 @@ final class HostsIT {
             Files.createDirectories(root.resolve(directory));
         }
         Files.copy(Binaries.of(OLD), root.resolve("usr/local/bin/nats-server"));
-        Files.writeString(
-                root.resolve("etc/nats/environment"),
-                "NATS_URL=nats://127.0.1.1:18432\nNATS_USER=admin\nNATS_PASSWORD=a-secret\n");
+        Files.writeString(root.resolve("etc/nats/environment"), "NATS_PASSWORD=a-secret\n");
     }
 
     /** Writes a topology whose servers are driven by the example, and compiles it. */

@@ -9,4 +9,10 @@ public record ClusterSpec(
         @Nullable ServerVersion version,
         UniqueTag uniqueTag,
         RouteSeeds routes,
-        Recovery recovery) {}
+        Recovery recovery,
+        @Nullable Boolean fencing) {
+    /** Returns whether a server needs evidence of its membership to start after a boot, which is the default. */
+    public boolean fenced() {
+        return !Boolean.FALSE.equals(fencing);
+    }
+}

@@ -1,0 +1,121 @@
+package io.stretchc.application.boot;
+
+import io.stretchc.application.session.Connection;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.Ended;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveSource;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.status.BootCheck;
+import io.stretchc.cluster.status.BootCheck.Decision;
+import io.stretchc.cluster.status.BootCheck.Outcome;
+import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.imported.ServerConf;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.diag.Quote;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.nats.LoginFault;
+import io.stretchc.platform.system.InputFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Gathers the evidence for a {@link BootCheck} on the host of a server, and reports the decision. */
+public record BootRun(Console console, Connection connection, ResolvedTopology topology) {
+    private static final int LARGEST_CONFIG = 16 << 20;
+
+    private static final String MANUAL_START = "If you know that no site was declared lost, as after a power failure of"
+            + " all sites, start the server yourself.";
+
+    /** Checks the server that this configuration file is for. */
+    public ExitCode run(String configFile) throws ConfFault {
+        ServerConf config = read(configFile);
+        String name = Quote.of(config.name());
+        Decision decision;
+        try {
+            decision = decide(config);
+        } catch (QueryFault | LoginFault e) {
+            console.println("not yet: " + name + " stays stopped, because its membership cannot be checked. "
+                    + e.getMessage() + " " + MANUAL_START);
+            return ExitCode.of(e);
+        }
+        String reason = decision.reason();
+        return switch (decision.outcome()) {
+            case START -> report(ExitCode.OK, "yes: " + name + " may start. " + reason);
+            case WAIT ->
+                report(ExitCode.DIFFERENT, "not yet: " + name + " stays stopped. " + reason + " " + MANUAL_START);
+            case FENCED ->
+                report(
+                        ExitCode.REFUSED,
+                        "no: " + name + " must not start. " + reason + " For the next step, run `stretchc status`.");
+        };
+    }
+
+    private ExitCode report(ExitCode exit, String line) {
+        console.println(line);
+        return exit;
+    }
+
+    private Decision decide(ServerConf config) throws ConfFault, QueryFault, LoginFault {
+        if (!topology.source().cluster().fenced()) {
+            return new Decision(Outcome.START, "The topology sets `fencing: false`; nothing was checked.");
+        }
+        if (!config.clustered() || !config.meaning().containsKey("jetstream")) {
+            return new Decision(Outcome.START, "It takes part in no Raft group.");
+        }
+        if (topology.leafClusters().stream().anyMatch(leaf -> leaf.name().equals(config.cluster()))) {
+            return new Decision(Outcome.START, "It belongs to a leaf cluster, which has no failover.");
+        }
+        if (!topology.backbone().name().equals(config.cluster())) {
+            throw new ConfFault(config.file(), "this server belongs to no cluster of the topology.");
+        }
+        String store = config.meaning().block("jetstream").text("store_dir");
+        if (store == null) {
+            throw new ConfFault(config.file(), "there is no `store_dir`; name a file that `stretchc compile` wrote.");
+        }
+        Optional<Instant> lastActive = lastActive(store);
+        if (lastActive.isEmpty()) {
+            return new Decision(Outcome.FENCED, Quote.text("""
+                    Its store `%s` has no Raft state: the disk is new or not mounted, or the server was removed from the
+                    cluster.""", store));
+        }
+        List<String> tags = config.meaning().list("server_tags").stream()
+                .map(String::valueOf)
+                .toList();
+        var candidate = new BootCheck.Candidate(new ServerName(config.name()), tags, lastActive.get());
+        try (var live = new LiveSource(connection, console, topology)) {
+            return BootCheck.decide(live.survey(), candidate);
+        }
+    }
+
+    private static Optional<Instant> lastActive(String store) {
+        try {
+            return RaftState.lastWritten(Path.of(store));
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
+            throw new Ended(
+                    ExitCode.INVALID,
+                    "The store " + Quote.of(store) + " cannot be read. Run this check as the user of the server.");
+        }
+    }
+
+    /** The included files hold accounts and secrets, which the check does not need. */
+    private static ServerConf read(String file) throws ConfFault {
+        try {
+            byte[] text = InputFile.read(InputFile.path(file), LARGEST_CONFIG);
+            ServerConf config =
+                    ServerConf.of(file, ConfReader.plain().read(file, new String(text, StandardCharsets.UTF_8)));
+            if (!config.named()) {
+                throw new ConfFault(file, "there is no `server_name`; name a file that `stretchc compile` wrote.");
+            }
+            return config;
+        } catch (InputFile.Unreadable e) {
+            throw new ConfFault(file, "the file cannot be read: " + e.why() + ".");
+        }
+    }
+}

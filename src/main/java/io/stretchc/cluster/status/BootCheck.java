@@ -1,0 +1,208 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.MetaGroup;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.diag.Quote;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a stopped server may start without an operator. It needs one of two kinds of evidence that it is still
+ * a member, and no partition may contradict it:
+ *
+ * <ul>
+ *   <li>A server of its own site lists it as a member, and has been running since before it stopped. The site then was
+ *       never down as a whole, which is the precondition for declaring it lost.
+ *   <li>A meta leader with a quorum lists it as a member, and no unreachable site can have failed over from it.
+ * </ul>
+ *
+ * The servers of a lost site can give each other neither, even if they are a majority and someone starts them.
+ */
+public final class BootCheck {
+    /** The outcomes. */
+    public enum Outcome {
+        /** The server is still a member. */
+        START,
+        /** There is no evidence yet; a later check may find some. */
+        WAIT,
+        /** The server has been replaced or removed. Only {@code apply} or an operator may start it. */
+        FENCED
+    }
+
+    /**
+     * An outcome with its cause.
+     *
+     * @param reason one or more sentences
+     */
+    public record Decision(Outcome outcome, String reason) {}
+
+    /**
+     * The server that is to start.
+     *
+     * @param tags the tags in its configuration file, in lower case
+     * @param lastActive when it last wrote its Raft state, and so was certainly running
+     */
+    public record Candidate(ServerName name, List<String> tags, Instant lastActive) {}
+
+    private final Survey survey;
+    private final Candidate candidate;
+    private final Standbys standbys;
+
+    /** The site that has the candidate's name; empty for an arbiter, and for a server that the topology lacks. */
+    private final Optional<SiteName> site;
+
+    private final boolean standby;
+
+    private BootCheck(Survey survey, Candidate candidate) {
+        this.survey = survey;
+        this.candidate = candidate;
+        this.standbys = new Standbys(survey.topology().backbone());
+        this.site = siteOf(candidate.name());
+        this.standby = standbys.isStandIn(candidate.name(), candidate.tags())
+                || standbys.isArbiter(candidate.name(), candidate.tags());
+    }
+
+    /** Decides for one server. */
+    public static Decision decide(Survey survey, Candidate candidate) {
+        return new BootCheck(survey, candidate).decide();
+    }
+
+    private Decision decide() {
+        return inAnyPartition(this::nameInUse)
+                .or(() -> inAnyPartition(this::removed))
+                .or(() -> inAnyPartition(this::siteReplaced))
+                .or(() -> inAnyPartition(this::unsettled))
+                .or(this::incomplete)
+                .or(() -> inAnyPartition(this::siteKeptRunning))
+                .or(() -> inAnyPartition(this::confirmedByLeader))
+                .orElseGet(() -> new Decision(Outcome.WAIT, Quote.text("""
+                        Its site may have been declared lost: no member that outlasted it is reachable in its site, and
+                        no meta leader rules out a failover.""")));
+    }
+
+    private Optional<Decision> inAnyPartition(Function<Partition, Optional<Decision>> rule) {
+        return survey.partitions().stream().flatMap(p -> rule.apply(p).stream()).findFirst();
+    }
+
+    private Optional<Decision> nameInUse(Partition partition) {
+        return partition.snapshot().members().stream()
+                .filter(s -> s.name().equals(candidate.name()))
+                .findFirst()
+                .map(s -> standbys.isStandIn(s)
+                        ? "A stand-in is running under its name."
+                        : "A server is already running under its name.")
+                .map(reason -> new Decision(Outcome.FENCED, reason));
+    }
+
+    private Optional<Decision> removed(Partition partition) {
+        return partition
+                .metaLeader()
+                .filter(leader -> !partition.snapshot().meta().counts(candidate.name()))
+                .map(leader -> new Decision(Outcome.FENCED, Quote.text("""
+                        It was removed from the cluster: the meta leader `%s` does not list it as a member.""", leader)));
+    }
+
+    /** Stand-ins start one by one, so the candidate's own may not be running yet. */
+    private Optional<Decision> siteReplaced(Partition partition) {
+        return partition.servers().stream()
+                .filter(s -> !standby && standbys.isStandIn(s) && inSameSite(s.name()) && !outlastedCandidate(s))
+                .findFirst()
+                .map(s -> new Decision(Outcome.FENCED, Quote.text("""
+                        Its site was declared lost while it was down: a stand-in is running for `%s`.""", s.name())));
+    }
+
+    private Optional<Decision> unsettled(Partition partition) {
+        if (partition.snapshot().meta().hears(candidate.name())) {
+            return waitBecause("The meta leader has just heard from a server with its name.");
+        }
+        return partition.rescueActive()
+                ? waitBecause("A failover is in progress: the quorum of the meta group is lowered.")
+                : Optional.empty();
+    }
+
+    private Optional<Decision> incomplete() {
+        if (!standby && site.isEmpty()) {
+            return waitBecause("The topology on this host does not declare it. Install the current topology.");
+        }
+        return survey.unqueried().stream()
+                .findFirst()
+                .flatMap(s ->
+                        waitBecause(Quote.text("`%s` is running, but could not be queried. %s", s.name(), s.reason())));
+    }
+
+    private Optional<Decision> siteKeptRunning(Partition partition) {
+        if (!partition.snapshot().meta().counts(candidate.name())) {
+            return Optional.empty();
+        }
+        return partition.servers().stream()
+                .filter(s -> s.jetstream() == ServerState.JetStream.ENABLED)
+                .filter(s -> isNeighbour(s) && outlastedCandidate(s))
+                .findFirst()
+                .map(s -> new Decision(Outcome.START, Quote.text("""
+                        It is still a member, and `%s` kept running while it was down.""", s.name())));
+    }
+
+    /** A standby server runs among the survivors: in any site but the one whose name it has. */
+    private boolean isNeighbour(ServerState server) {
+        boolean regular = siteOf(server.name()).isPresent() && !standbys.isStandIn(server);
+        return regular && (standby ? !inSameSite(server.name()) : inSameSite(server.name()));
+    }
+
+    private Optional<Decision> confirmedByLeader(Partition partition) {
+        return partition
+                .metaLeader()
+                .filter(leader -> !failoverVisible(partition) && !otherSiteMayHaveFailedOver(partition))
+                .map(leader -> new Decision(Outcome.START, Quote.text("""
+                        The meta leader `%s` has a quorum and lists it as a member.""", leader)));
+    }
+
+    /** An arbiter that started meanwhile, or a removed peer of the same site, is the beginning of a failover. */
+    private boolean failoverVisible(Partition partition) {
+        if (standby) {
+            return false;
+        }
+        ClusterSnapshot seen = partition.snapshot();
+        Stream<ServerModel> voters = Generations.of(survey.topology(), seen).topology().backbone().voters().stream();
+        return partition.servers().stream().anyMatch(s -> standbys.isArbiter(s) && !outlastedCandidate(s))
+                || voters.anyMatch(s -> inSameSite(s.name()) && !seen.meta().counts(s.name()));
+    }
+
+    /** A quorum within the candidate's own site says nothing about what the members beyond a partition have done. */
+    private boolean otherSiteMayHaveFailedOver(Partition partition) {
+        MetaGroup meta = partition.snapshot().meta();
+        boolean otherSiteAnswers = partition.servers().stream()
+                .map(ServerState::name)
+                .anyMatch(name -> meta.counts(name) && siteOf(name).isPresent() && !inSameSite(name));
+        List<ServerName> sameSite = standbys.cluster()
+                .all()
+                .map(ServerModel::name)
+                .filter(this::inSameSite)
+                .toList();
+        return !otherSiteAnswers && !meta.members().stream().allMatch(m -> m.on(sameSite));
+    }
+
+    private boolean outlastedCandidate(ServerState server) {
+        String started = server.now().started();
+        return started != null && OffsetDateTime.parse(started).toInstant().isBefore(candidate.lastActive());
+    }
+
+    private boolean inSameSite(ServerName name) {
+        return site.isPresent() && site.equals(siteOf(name));
+    }
+
+    private Optional<SiteName> siteOf(ServerName name) {
+        return standbys.regular(name).map(ServerModel::home);
+    }
+
+    private static Optional<Decision> waitBecause(String reason) {
+        return Optional.of(new Decision(Outcome.WAIT, reason));
+    }
+}
