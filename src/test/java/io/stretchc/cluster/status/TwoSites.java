@@ -49,20 +49,20 @@ final class TwoSites {
     private static final Instant EARLIER = OUTAGE.minusSeconds(3600);
     private static final Instant LATER = OUTAGE.plusSeconds(60);
 
-    private final List<Process> processes = new ArrayList<>();
+    private final List<Running> processes = new ArrayList<>();
     private final List<StreamState> streams = new ArrayList<>();
     private List<String> members = List.of("a1", "a2", "a3", "a4", "a5", "b1", "b2");
     private @Nullable ServerName leader;
     private int loweredQuorum;
 
-    private record Process(String name, List<String> tags, Instant started) {}
+    private record Running(String name, List<String> tags, Instant started) {}
 
     private TwoSites() {}
 
     /** Servers that have been running since before the outage. */
     static TwoSites running(String... names) {
         var partition = new TwoSites();
-        Stream.of(names).forEach(n -> partition.processes.add(new Process(n, declaredTags(n), EARLIER)));
+        Stream.of(names).forEach(n -> partition.processes.add(new Running(n, declaredTags(n), EARLIER)));
         return partition;
     }
 
@@ -85,13 +85,13 @@ final class TwoSites {
 
     /** Servers that were started after the outage. */
     TwoSites restarted(String... names) {
-        Stream.of(names).forEach(n -> processes.add(new Process(n, declaredTags(n), LATER)));
+        Stream.of(names).forEach(n -> processes.add(new Running(n, declaredTags(n), LATER)));
         return this;
     }
 
     /** Stand-ins or arbiters that a failover derived and started after the outage. */
     TwoSites standbys(String... names) {
-        Stream.of(names).forEach(n -> processes.add(new Process(n, standbyTags(n), LATER)));
+        Stream.of(names).forEach(n -> processes.add(new Running(n, standbyTags(n), LATER)));
         return this;
     }
 
@@ -129,7 +129,7 @@ final class TwoSites {
         return new Partition(new ClusterSnapshot("C", null, servers, meta, streams, List.of()));
     }
 
-    private ServerState state(Process process) {
+    private ServerState state(Running process) {
         var name = new ServerName(process.name());
         var view = new ServerState.MetaView(leader, members.size(), loweredQuorum, loweredQuorum > 0);
         String id = "N" + name + process.tags() + process.started();
