@@ -24,8 +24,8 @@ final class BackupCommand extends Command {
 
             DIR gets a directory for each account, with one for each stream, which `nats stream restore` and
             `stretchc restore-stream` can read. A backup is complete or does not exist. The same command again
-            continues where it stopped, and skips streams that did not change. Streams without a leader are
-            listed, and the command then ends with 3. Finds the login like `observe`.
+            continues where it stopped, and skips streams that did not change. Streams and consumers without a
+            leader are listed, and the command then exits with code 3. Finds credentials like `observe`.
 
               stretchc backup topologies/stretch.yaml --out backups/monday
               stretchc backup topologies/stretch.yaml --out backups/orders --account acc1 --stream foo

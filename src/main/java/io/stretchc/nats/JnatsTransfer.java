@@ -48,14 +48,14 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
     }
 
     @Override
-    public String snapshot(String stream, int chunk, int window, Duration quiet, Sink sink)
+    public String snapshot(String stream, Scope scope, int chunk, int window, Duration quiet, Sink sink)
             throws TransferFault, IOException {
         String inbox = connection.createInbox();
         Subscription pieces = connection.subscribe(inbox);
         try {
             pieces.setPendingLimits(-1, Math.max(window, USUAL_WINDOW) + SLACK);
             String request = "{\"deliver_subject\":\"" + inbox + "\",\"chunk_size\":" + chunk + ",\"window_size\":"
-                    + window + "}";
+                    + window + ",\"no_consumers\":" + (scope == Scope.MESSAGES_ONLY) + "}";
             String answer = JetStreams.text(ask(apiPrefix + ".STREAM.SNAPSHOT." + stream, request, ANSWER));
             refused(answer);
             while (true) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The results of a backup, stream by stream. {@code format} of the JSON increases when readers have to change. */
@@ -27,9 +28,26 @@ public record BackupView(List<Line> lines) {
     /** The result for a stream. */
     public record Line(String account, String stream, Outcome outcome) {}
 
-    /** Returns whether no stream is missing. */
+    /** Returns whether no stream and no consumer position is missing. */
     public boolean complete() {
-        return lines.stream().noneMatch(l -> l.outcome() instanceof Outcome.Failed);
+        return lines.stream()
+                .map(line -> line.outcome().manifest())
+                .allMatch(manifest ->
+                        manifest != null && manifest.unreachableConsumers().isEmpty());
+    }
+
+    /** What a backup lacks of the consumers of its stream, to be appended to its line; empty if nothing. */
+    public static String consumerCaveat(BackupManifest manifest) {
+        String unreachable = manifest.unreachableConsumers().isEmpty()
+                ? ""
+                : "; POSITIONS NOT BACKED UP of consumers without a leader: "
+                        + manifest.unreachableConsumers().stream()
+                                .map(Quote::plain)
+                                .collect(Collectors.joining(", "));
+        String unlisted = manifest.live().isEmpty()
+                ? "; the consumers could not be listed, so any with no replica on a reachable server are missing"
+                : "";
+        return unreachable + unlisted;
     }
 
     /** One line for each stream. */
@@ -48,13 +66,14 @@ public record BackupView(List<Line> lines) {
                     m.files().stream().mapToLong(BackupManifest.FileSum::bytes).sum();
             boolean unchanged = line.outcome() instanceof Outcome.Unchanged;
             text.line(
-                    "%s: %s, last sequence %s, %s, %s%s",
+                    "%s: %s, last sequence %s, %s, %s%s%s",
                     name,
                     Quote.count(m.state().messages(), "message"),
                     m.state().lastSequence(),
                     Quote.count(m.consumers().size(), "consumer"),
                     size(bytes),
-                    unchanged ? "; already backed up, unchanged since " + m.taken() : "");
+                    unchanged ? "; already backed up, unchanged since " + m.taken() : "",
+                    consumerCaveat(m));
         }
         return text.toString();
     }
@@ -81,15 +100,18 @@ public record BackupView(List<Line> lines) {
     }
 
     private static Map<String, @Nullable Object> json(BackupManifest m) {
-        var sums = new LinkedHashMap<String, String>();
-        m.files().forEach(f -> sums.put(f.name(), f.sha256()));
+        var optional = new LinkedHashMap<String, Object>();
+        if (!m.unreachableConsumers().isEmpty()) {
+            optional.put("unreachable_consumers", m.unreachableConsumers());
+        }
+        m.files().forEach(f -> optional.put(f.name(), f.sha256()));
         return fields(
                 "taken", m.taken(),
                 "messages", m.state().messages(),
                 "first_sequence", m.state().firstSequence(),
                 "last_sequence", m.state().lastSequence(),
                 "consumers", m.consumers().size(),
-                "", sums);
+                "", optional);
     }
 
     /** A size in decimal units, as disks are sold. */

@@ -263,7 +263,7 @@ class MutatedFilesTest {
         Path root = home.resolve("b");
         if (!Files.exists(root.resolve("APP/foo/" + StoredBackup.FILE))) {
             try (var directory = BackupDirectory.open(root.toString())) {
-                var target = new StreamBackups.Target("APP", "foo", "STRETCH", new ServerVersion(2, 15, 1));
+                var target = new StreamBackups.Target("APP", "foo", "STRETCH", new ServerVersion(2, 15, 1), List.of());
                 var settings = new StreamBackups.Settings(100, 1000, Duration.ofSeconds(1));
                 new StreamBackups(directory, new FakeAccounts(), InstantSource.fixed(Instant.EPOCH), settings)
                         .take(target, more -> {});

@@ -2,9 +2,11 @@ package io.stretchc.application.apply;
 
 import io.stretchc.backups.manifest.DirectoryName;
 import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.ConsumerRestore;
 import io.stretchc.backups.store.StoredBackup;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.backups.store.TransferFault;
+import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
@@ -20,6 +22,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -116,6 +120,28 @@ final class ApplyBackups {
         } catch (IOException e) {
             return Call.Reply.fatal("its backup can no longer be read");
         }
+    }
+
+    /** The call that creates the consumers which the archive of a restored stream lacks; empty if there is nothing to do. */
+    Optional<Call> restoreConsumers(StreamId stream, Cluster cluster) {
+        StoredBackup.Whole found = whole.get(stream);
+        if (found == null) {
+            return Optional.empty();
+        }
+        var missing = new ConsumerRestore(found);
+        if (missing.remarks().isEmpty()) {
+            return Optional.empty();
+        }
+        String detail = "create the consumers of " + Quote.of(stream.name()) + " that its archive lacks";
+        return Optional.of(new Call(detail, Duration.ofSeconds(1), () -> {
+            Optional<ClusterQuery> account = cluster.account(stream.account());
+            if (account.isEmpty()) {
+                return Call.Reply.fatal("there are no credentials for its account.");
+            }
+            return missing.create(account.get())
+                    .map(failure -> Call.Reply.passing(failure + "."))
+                    .orElseGet(() -> Call.Reply.good(String.join(" ", missing.remarks())));
+        }));
     }
 
     /** Reads a piece when the server asks for it: the journal records the restore before the first piece is sent. */

@@ -93,7 +93,7 @@ public record BackupRun(Console console, String out, int parallel, int chunk, in
                     directory, accounts, console.clock()::now, new StreamBackups.Settings(chunk, window, QUIET));
             var tasks = new ArrayList<Callable<Line>>();
             for (StreamState s : streams) {
-                var target = new Target(s.account(), s.name(), seen.cluster(), version(s, seen));
+                var target = new Target(s.account(), s.name(), seen.cluster(), version(s, seen), s.consumers());
                 tasks.add(() -> new Line(s.account(), s.name(), backups.take(target, progress::more)));
             }
             return Threads.together("backup", parallel, tasks, Exception.class, InterruptedException::new);

@@ -10,8 +10,10 @@ import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.store.Accounts;
 import io.stretchc.backups.store.BackupFault;
 import io.stretchc.backups.store.BackupSearch;
+import io.stretchc.backups.store.ConsumerRestore;
 import io.stretchc.backups.store.StoredBackup;
 import io.stretchc.backups.store.TransferFault;
+import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Quote;
@@ -54,6 +56,7 @@ public record RestoreRun(
         Connection connection,
         @Nullable ResolvedTopology topology) {
     private static final Duration SETTLING = Duration.ofMinutes(3);
+    private static final Duration CONSUMER_TIMEOUT = Duration.ofSeconds(30);
     private static final long SLOWEST_BYTES_PER_SECOND = 5_000_000;
     private static final String ODD = ".*[.*>\\s/\\\\\\p{Cntrl}].*";
 
@@ -239,17 +242,51 @@ public record RestoreRun(
                                 ExitCode.STOPPED,
                                 name
                                         + " was restored, but does not have all its replicas yet. Check it with `stretchc status`."));
+        var missing = new ConsumerRestore(w.backup());
+        recreateConsumers(missing, accounts.query(w.account()), name);
+        missing.remarks()
+                .forEach(remark ->
+                        console.say(Quote.plain(w.account()) + "/" + Quote.plain(w.stream()) + ": " + remark));
+        int consumers =
+                w.backup().contents().consumers().size() + missing.consumers().size();
         console.println(Quote.plain(w.account()) + " " + Quote.plain(w.stream()) + ": "
                 + Quote.count(i.state().messages(), "message")
-                + ", last sequence " + i.state().lastSequence() + ", " + Quote.count(i.consumers(), "consumer") + ", "
+                + ", last sequence " + i.state().lastSequence() + ", " + Quote.count(consumers, "consumer") + ", "
                 + Quote.count(i.replicas(), "replica")
                 + (i.leader().isEmpty() ? "" : ", led by " + Quote.plain(i.leader())));
+    }
+
+    /** Creates the consumers that the archive lacks. Right after a restore, the first attempts may fail. */
+    private void recreateConsumers(ConsumerRestore missing, ClusterQuery account, String stream) throws QueryFault {
+        if (missing.consumers().isEmpty()) {
+            return;
+        }
+        long deadline = console.clock().nanos() + CONSUMER_TIMEOUT.toNanos();
+        Optional<String> failure = missing.create(account);
+        while (failure.isPresent() && console.clock().nanos() < deadline) {
+            console.pause(Duration.ofSeconds(1));
+            failure = missing.create(account);
+        }
+        if (failure.isPresent()) {
+            throw new Ended(
+                    ExitCode.STOPPED,
+                    Quote.text(
+                            """
+                    %s was restored without some of its consumers: %s. Their settings and positions are in %s; create
+                    them with `nats consumer add`.""",
+                            stream,
+                            failure.get(),
+                            Quote.shown(missing.backup()
+                                    .directory()
+                                    .resolve(StoredBackup.MANIFEST)
+                                    .toString())));
+        }
     }
 
     /** Waits for the leader, the replicas, the messages that the backup counted, and the consumers. */
     private Optional<StreamLook.Info> settled(Wanted w, StreamLook look) throws QueryFault {
         BackupManifest.State counted = w.backup().file().counts();
-        long consumers = w.backup().contents().consumers();
+        long consumers = w.backup().contents().consumers().size();
         long end = console.clock().nanos()
                 + SETTLING.plusSeconds(counted.bytes() / SLOWEST_BYTES_PER_SECOND)
                         .toNanos();
@@ -271,7 +308,12 @@ public record RestoreRun(
         BackupManifest.State s = w.backup().file().counts();
         return (w.account().isEmpty() ? "" : Quote.plain(w.account()) + " ") + Quote.plain(w.stream()) + ": complete, "
                 + Quote.count(s.messages(), "message") + ", last sequence " + s.lastSequence() + ", "
-                + Quote.count(w.backup().contents().consumers(), "consumer") + ", "
-                + BackupView.size(s.bytes());
+                + Quote.count(
+                        w.backup().contents().consumers().size()
+                                + new ConsumerRestore(w.backup()).consumers().size(),
+                        "consumer")
+                + ", "
+                + BackupView.size(s.bytes())
+                + w.backup().manifest().map(BackupView::consumerCaveat).orElse("");
     }
 }

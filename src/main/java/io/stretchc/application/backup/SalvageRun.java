@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -114,7 +115,7 @@ public record SalvageRun(
                 renamed(copied, name, messages, query, look);
             }
             Outcome outcome = new StreamBackups(backups, account, console.clock()::now, PIECES)
-                    .take(new StreamBackups.Target(copied.account(), name, "", version), more -> {});
+                    .take(new StreamBackups.Target(copied.account(), name, "", version, List.of()), more -> {});
             if (outcome instanceof Outcome.Failed failed) {
                 return console.end(ExitCode.STOPPED, Quote.of(name) + " was not saved: " + failed.why() + ".");
             }

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
 /**
@@ -15,7 +16,7 @@ import java.util.function.LongConsumer;
  * restores it will: it unpacks every chunk of S2, compares it with its CRC-32C, and checks that the content is
  * well-formed up to the mark at its end. Up to nats-server 2.14 an archive is a tar of the store's files, which ends
  * with two empty blocks and contains a file {@code errors.txt} if the server met a fault. From 2.15 on it is a list of
- * messages that begins with {@code NATSARC1} and ends with an entry without a name. Consumers are only counted. The
+ * messages that begins with {@code NATSARC1} and ends with an entry without a name. Of consumers, only the names are read. The
  * messages in the block files of a tar have checksums of their own, which only the server checks.
  */
 public final class StreamArchive {
@@ -54,7 +55,7 @@ public final class StreamArchive {
     }
 
     private static Contents messages(DataInputStream archive) throws IOException, DamagedArchive {
-        int consumers = 0;
+        var consumers = new TreeSet<String>();
         long count = 0;
         long last = 0;
         boolean state = false;
@@ -80,10 +81,13 @@ public final class StreamArchive {
                 }
                 last = sequence;
                 count++;
-            } else if (new String(name, 0, (int) nameLength, StandardCharsets.UTF_8).equals("state.json")) {
+                continue;
+            }
+            String path = new String(name, 0, (int) nameLength, StandardCharsets.UTF_8);
+            if (path.equals("state.json")) {
                 state = true;
             } else {
-                consumers++;
+                consumers.add(path.substring(path.lastIndexOf('/') + 1));
             }
         }
         if (!state || archive.read() >= 0) {

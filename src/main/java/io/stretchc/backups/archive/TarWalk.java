@@ -7,8 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Walks through a tar from header to header, checks the sum of each, and ends at the two empty blocks. Servers write the
@@ -51,12 +53,11 @@ final class TarWalk {
         if (!paths.contains("meta.inf")) {
             throw new DamagedArchive("has no configuration of a stream in it");
         }
-        long consumers = paths.stream()
-                .filter(p -> p.startsWith("obs/"))
-                .map(p -> p.replaceAll("/[^/]*$", ""))
-                .distinct()
-                .count();
-        return new Contents(ArchiveFormat.TAR, (int) consumers, -1, -1);
+        Set<String> consumers = paths.stream()
+                .filter(path -> path.startsWith("obs/"))
+                .map(path -> path.split("/", -1)[1])
+                .collect(Collectors.toCollection(TreeSet::new));
+        return new Contents(ArchiveFormat.TAR, consumers, -1, -1);
     }
 
     /** Reads the next header. Nothing may follow the last one except zeros, with which other programs fill the last record. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 
 /** Reads the state of the streams of an account, as far as backups need it. */
@@ -42,10 +43,11 @@ public record StreamLook(ClusterQuery account) {
     /**
      * A stream and its consumers.
      *
+     * @param unreachable the names of the consumers that do not respond, as when they have no leader
      * @param fingerprint hash of both; it stays the same as long as nothing is stored, removed, delivered or
      *     acknowledged
      */
-    public record Seen(List<Consumer> consumers, String fingerprint) {}
+    public record Seen(List<Consumer> consumers, SortedSet<String> unreachable, String fingerprint) {}
 
     /** A stream and its sources; a mirror has none in this sense. */
     public record Taker(String stream, List<String> sources) {}
@@ -77,35 +79,37 @@ public record StreamLook(ClusterQuery account) {
 
     /** Reads a stream and its consumers; empty if its leader does not answer. */
     public Optional<Seen> seen(String stream) throws QueryFault {
-        Info info = info(stream).orElse(null);
-        List<Consumer> consumers = info == null ? null : listed(stream).orElse(null);
-        if (info == null || consumers == null) {
+        Optional<Info> info = info(stream);
+        if (info.isEmpty()) {
+            return Optional.empty();
+        }
+        var consumers = new ArrayList<Consumer>();
+        SortedSet<String> unreachable;
+        try {
+            unreachable = listConsumers(stream, consumers);
+        } catch (Unlisted e) {
             return Optional.empty();
         }
         MessageDigest digest = Sha256.begin();
-        digest.update(info.text().getBytes(StandardCharsets.UTF_8));
+        digest.update(info.get().text().getBytes(StandardCharsets.UTF_8));
         for (Consumer c : consumers) {
             String line = c.name() + "\n" + c.delivered() + "\n" + c.ackFloor() + "\n" + c.config() + "\n";
             digest.update(line.getBytes(StandardCharsets.UTF_8));
         }
-        return Optional.of(new Seen(consumers, Sha256.named(digest)));
+        unreachable.forEach(name -> digest.update((name + "\n").getBytes(StandardCharsets.UTF_8)));
+        return Optional.of(new Seen(consumers, unreachable, Sha256.named(digest)));
     }
 
-    /** The consumers of a stream; empty if they are not listed to the end. */
-    private Optional<List<Consumer>> listed(String stream) throws QueryFault {
-        var consumers = new ArrayList<Consumer>();
-        try {
-            JetStreamList.read(account, "CONSUMER.LIST." + stream, "consumers", ANSWER, c -> {
-                Position delivered = position(c.path("delivered"));
-                Position floor = position(c.path("ack_floor"));
-                String config = c.path("config").toString();
-                consumers.add(new Consumer(c.path("name").asText(), delivered, floor, config));
-            });
-        } catch (Unlisted e) {
-            return Optional.empty();
-        }
+    /** Adds the consumers of a stream that respond to a list, by name, and returns the names of the others. */
+    private SortedSet<String> listConsumers(String stream, List<Consumer> consumers) throws QueryFault, Unlisted {
+        SortedSet<String> unreachable = JetStreamList.read(account, "CONSUMER.LIST." + stream, "consumers", LIST, c -> {
+            Position delivered = position(c.path("delivered"));
+            Position floor = position(c.path("ack_floor"));
+            consumers.add(new Consumer(
+                    c.path("name").asText(), delivered, floor, c.path("config").toString()));
+        });
         consumers.sort(Comparator.comparing(Consumer::name));
-        return Optional.of(consumers);
+        return unreachable;
     }
 
     private static Position position(JsonNode node) {
@@ -115,7 +119,22 @@ public record StreamLook(ClusterQuery account) {
 
     /** The number of a stream's consumers that answer; those without a leader do not. */
     public int consumers(String stream) throws QueryFault {
-        return listed(stream).map(List::size).orElse(0);
+        var consumers = new ArrayList<Consumer>();
+        try {
+            listConsumers(stream, consumers);
+        } catch (Unlisted e) {
+            return 0;
+        }
+        return consumers.size();
+    }
+
+    /** The names of a stream's consumers, including those without a leader; empty if they cannot be listed. */
+    public Optional<Set<String>> consumerNames(String stream) throws QueryFault {
+        try {
+            return Optional.of(JetStreamList.names(account, "CONSUMER.NAMES." + stream, "consumers", ANSWER));
+        } catch (Unlisted e) {
+            return Optional.empty();
+        }
     }
 
     /** The names of the account's streams, including those without a leader. */

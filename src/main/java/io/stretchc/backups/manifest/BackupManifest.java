@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     changed
  * @param files files with their sizes and checksums
  * @param config configuration of the stream as JSON
+ * @param consumers the consumers with their positions, including those that the archive lacks
+ * @param unreachableConsumers the consumers that had no leader, so that the backup lacks their current positions
  */
 public record BackupManifest(
         String account,
@@ -32,7 +34,8 @@ public record BackupManifest(
         String live,
         List<FileSum> files,
         @Key(json = true) String config,
-        List<Consumer> consumers) {
+        List<Consumer> consumers,
+        @Key(optional = true) List<String> unreachableConsumers) {
     public BackupManifest {
         files = files.stream().sorted(Comparator.comparing(FileSum::name)).toList();
         consumers =

@@ -8,9 +8,12 @@ import io.stretchc.backups.codec.StreamLook;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.FileSum;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
+import io.stretchc.backups.store.Transfer.Scope;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.hash.Sha256;
+import io.stretchc.release.ServerFact;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -54,8 +57,13 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
         }
     }
 
-    /** A stream to back up. */
-    public record Target(String account, String stream, String cluster, ServerVersion version) {}
+    /**
+     * A stream to back up.
+     *
+     * @param consumers its consumers as the servers report them, for those that the JetStream API does not list
+     */
+    public record Target(
+            String account, String stream, String cluster, ServerVersion version, List<ConsumerState> consumers) {}
 
     /**
      * Makes a backup of a stream.
@@ -66,7 +74,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
         String last = "";
         for (int i = 0; i < TRIES; i++) {
             try {
-                return once(target, progress);
+                return once(target, i, progress);
             } catch (TransferFault e) {
                 last = String.valueOf(e.getMessage());
                 if (!e.passing()) {
@@ -81,7 +89,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
         return new Outcome.Failed(last);
     }
 
-    private Outcome once(Target target, LongConsumer progress)
+    private Outcome once(Target target, int failedAttempts, LongConsumer progress)
             throws QueryFault, TransferFault, BackupFault, DamagedArchive, IOException {
         Optional<StreamLook.Seen> seen = seen(target);
         Optional<BackupManifest> former = directory.whole(target.account(), target.stream());
@@ -92,13 +100,18 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
             progress.accept(former.get().state().bytes());
             return new Outcome.Unchanged(former.get());
         }
+        var consumers = new SavedConsumers(seen, target.consumers());
+        // From 2.15 on, one consumer that does not respond fails the whole archive.
+        boolean consumersMayBlock = ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(target.version())
+                && (seen.isEmpty() || consumers.anyUnreachable());
+        Scope scope = failedAttempts > 0 && consumersMayBlock ? Scope.MESSAGES_ONLY : Scope.MESSAGES_AND_CONSUMERS;
         Path fresh = directory.fresh(target.account(), target.stream());
         var taken = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         String answer;
         Arrival.Arrived archive;
         try (var arrival = new Arrival(fresh.resolve(ARRIVING), settings.behind(), progress)) {
             answer = accounts.transfer(target.account())
-                    .snapshot(target.stream(), settings.chunk(), settings.window(), settings.quiet(), arrival);
+                    .snapshot(target.stream(), scope, settings.chunk(), settings.window(), settings.quiet(), arrival);
             archive = arrival.end();
         }
         BackupFile file = BackupFile.read(answer)
@@ -107,6 +120,9 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
         Files.move(fresh.resolve(ARRIVING), fresh.resolve(contents.format().file()));
         String text = file.text();
         write(fresh.resolve(StoredBackup.FILE), text);
+        former.filter(old -> old.cluster().equals(target.cluster()))
+                .filter(old -> old.state().lastSequence() <= file.counts().lastSequence())
+                .ifPresent(old -> consumers.keepUnreachable(old.consumers()));
         var manifest = new BackupManifest(
                 target.account(),
                 target.stream(),
@@ -120,7 +136,8 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
                         sum(StoredBackup.FILE, text),
                         new FileSum(contents.format().file(), archive.bytes(), archive.sha256())),
                 file.settings(),
-                seen.map(StreamLook.Seen::consumers).orElse(List.of()));
+                consumers.all(),
+                consumers.unreachable(contents.consumers()));
         write(fresh.resolve(StoredBackup.MANIFEST), new BackupCodec().text(manifest));
         directory.publish(target.account(), target.stream());
         return new Outcome.Made(manifest);

@@ -15,6 +15,12 @@ public interface Transfer extends AutoCloseable {
         byte[] more(int most) throws IOException;
     }
 
+    /** What an archive is to contain. */
+    enum Scope {
+        MESSAGES_AND_CONSUMERS,
+        MESSAGES_ONLY
+    }
+
     /**
      * Lets the server make an archive ({@code STREAM.SNAPSHOT}) and acknowledges each piece when it arrives.
      *
@@ -23,7 +29,8 @@ public interface Transfer extends AutoCloseable {
      * @param quiet how long to wait for the next piece
      * @return the server's answer to the request
      */
-    String snapshot(String stream, int chunk, int window, Duration quiet, Sink sink) throws TransferFault, IOException;
+    String snapshot(String stream, Scope scope, int chunk, int window, Duration quiet, Sink sink)
+            throws TransferFault, IOException;
 
     /**
      * Restores an archive ({@code STREAM.RESTORE}).

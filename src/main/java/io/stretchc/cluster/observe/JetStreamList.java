@@ -26,9 +26,12 @@ public final class JetStreamList {
      * @param what the end of the subject, such as {@code STREAM.NAMES}
      * @param key the key of the entries
      * @param entry takes each entry
+     * @return the names of the entries that the server left out as {@code missing}, since they did not respond
      */
-    public static void read(ClusterQuery account, String what, String key, Duration limit, Consumer<JsonNode> entry)
+    public static SortedSet<String> read(
+            ClusterQuery account, String what, String key, Duration limit, Consumer<JsonNode> entry)
             throws QueryFault, Unlisted {
+        var missing = new TreeSet<String>();
         long offset = 0;
         for (int page = 0; page < MOST_PAGES; page++) {
             Reply reply = account.ask("$JS.API." + what, "{\"offset\":" + offset + "}", limit);
@@ -36,20 +39,24 @@ public final class JetStreamList {
             if (!answer.isObject() || answer.path("error").isObject()) {
                 throw new Unlisted(why(reply, answer));
             }
-            JsonNode listed = answer.path(key);
-            listed.forEach(entry);
-            offset += listed.size();
-            if (listed.isEmpty() || offset >= answer.path("total").asLong()) {
-                return;
+            answer.path(key).forEach(entry);
+            answer.path("missing").forEach(name -> missing.add(name.asText()));
+            // The offset counts the entries that a page covers, whether they responded or not.
+            int covered = answer.path(key).size() + answer.path("missing").size();
+            offset += Math.max(covered, answer.path("limit").asLong());
+            if (covered == 0 || offset >= answer.path("total").asLong()) {
+                return missing;
             }
         }
+        throw new Unlisted("the list has more than " + MOST_PAGES + " pages");
     }
 
     /** The names in a list. */
     public static SortedSet<String> names(ClusterQuery account, String what, String key, Duration limit)
             throws QueryFault, Unlisted {
         var names = new TreeSet<String>();
-        read(account, what, key, limit, n -> names.add(n.asText()));
+        SortedSet<String> missing = read(account, what, key, limit, n -> names.add(n.asText()));
+        names.addAll(missing);
         return names;
     }
 

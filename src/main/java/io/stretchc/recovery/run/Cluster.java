@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +25,11 @@ public interface Cluster {
      */
     default Call.Reply restore(RestoreStream action, Sending sending) throws QueryFault {
         throw new UnsupportedOperationException(action.stream().toString());
+    }
+
+    /** The call that creates the consumers which the archive of a restored stream lacks; empty if it lacks none. */
+    default Optional<Call> restoreConsumers(StreamId stream) {
+        return Optional.empty();
     }
 
     /** Announces that content is about to be sent. */

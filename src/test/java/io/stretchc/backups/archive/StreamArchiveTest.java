@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -21,8 +22,8 @@ final class StreamArchiveTest {
 
     @Test
     void whatServersMakeIsRead() throws Exception {
-        assertThat(check(made("tar.s2"))).isEqualTo(new Contents(ArchiveFormat.TAR, 0, -1, -1));
-        assertThat(check(made("messages.s2"))).isEqualTo(new Contents(ArchiveFormat.MESSAGES, 1, 40, 40));
+        assertThat(check(made("tar.s2"))).isEqualTo(new Contents(ArchiveFormat.TAR, Set.of(), -1, -1));
+        assertThat(check(made("messages.s2"))).isEqualTo(new Contents(ArchiveFormat.MESSAGES, Set.of("dur"), 40, 40));
     }
 
     @Test

@@ -29,7 +29,8 @@ final class BackupCodecTest {
                     new BackupManifest.FileSum("backup.json", 20, HASH)),
             "{\"name\":\"foo\",\"max_age\":18446744073709551615}",
             List.of(new BackupManifest.Consumer(
-                    "dur", new BackupManifest.Position(7, 8), new BackupManifest.Position(5, 6), "{\"a\":[]}")));
+                    "dur", new BackupManifest.Position(7, 8), new BackupManifest.Position(5, 6), "{\"a\":[]}")),
+            List.of());
 
     private final BackupCodec codec = new BackupCodec();
 

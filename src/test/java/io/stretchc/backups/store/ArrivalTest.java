@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,9 @@ final class ArrivalTest {
             }
             assertThat(arrived)
                     .isEqualTo(new Arrival.Arrived(
-                            new Contents(ArchiveFormat.MESSAGES, 1, 40, 40), all.length, FileHash.of(path)));
+                            new Contents(ArchiveFormat.MESSAGES, Set.of("dur"), 40, 40),
+                            all.length,
+                            FileHash.of(path)));
             assertThat(Files.readAllBytes(path)).isEqualTo(all);
             assertThat(told).hasPositiveValue();
         }

@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -119,7 +120,9 @@ class BackupSearchTest {
                     new FakeAccounts(),
                     InstantSource.fixed(TAKEN),
                     new StreamBackups.Settings(100, 1000, Duration.ofSeconds(1)));
-            backups.take(new StreamBackups.Target(account, stream, "STRETCH", new ServerVersion(2, 15, 1)), more -> {});
+            backups.take(
+                    new StreamBackups.Target(account, stream, "STRETCH", new ServerVersion(2, 15, 1), List.of()),
+                    more -> {});
         }
     }
 }

@@ -66,7 +66,7 @@ public final class FakeAccounts implements Accounts {
     public Transfer transfer(String account) {
         return new Transfer() {
             @Override
-            public String snapshot(String stream, int chunk, int window, Duration quiet, Sink sink)
+            public String snapshot(String stream, Scope scope, int chunk, int window, Duration quiet, Sink sink)
                     throws TransferFault, IOException {
                 snapshots++;
                 for (int at = 0; at < archive.length; at += chunk) {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class StoredBackupTest {
     @BeforeEach
     void backup() throws Exception {
         try (var directory = BackupDirectory.open(home.toString())) {
-            var target = new StreamBackups.Target("APP", "foo", "STRETCH", new ServerVersion(2, 15, 1));
+            var target = new StreamBackups.Target("APP", "foo", "STRETCH", new ServerVersion(2, 15, 1), List.of());
             var settings = new StreamBackups.Settings(100, 1000, Duration.ofSeconds(1));
             new StreamBackups(
                             directory,

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class StreamBackupsTest {
     private static final StreamBackups.Target TARGET =
-            new StreamBackups.Target("APP", "foo", "STRETCH", new ServerVersion(2, 15, 1));
+            new StreamBackups.Target("APP", "foo", "STRETCH", new ServerVersion(2, 15, 1), List.of());
 
     private static final StreamBackups.Settings SETTINGS = new StreamBackups.Settings(100, 1000, Duration.ofSeconds(1));
 

@@ -1,0 +1,61 @@
+package io.stretchc.application.apply;
+
+import io.stretchc.application.backup.BackupRun;
+import io.stretchc.application.session.Connection;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveAccounts;
+import io.stretchc.backups.manifest.BackupManifest.Outcome;
+import io.stretchc.backups.store.BackupFault;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.nats.LoginFault;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.render.BackupView;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The backup that {@code apply --backup-to} takes before the first step. */
+record BackupBeforeApply(Console console, Connection connection, ResolvedTopology topology) {
+    private static final int PARALLEL_STREAMS = 2;
+    private static final int CHUNK_BYTES = 128 << 10;
+    private static final int WINDOW_BYTES = 8 << 20;
+
+    /**
+     * Backs up every stream that has a leader, or refuses. Streams and consumers without a leader are only named: they
+     * cannot be backed up, and are usually the reason for the plan.
+     */
+    void take(String directory, ClusterSnapshot seen) throws ApplyFailure, QueryFault {
+        BackupView result;
+        try (var accounts = new LiveAccounts(connection.logins(console, topology))) {
+            result = new BackupRun(console, directory, PARALLEL_STREAMS, CHUNK_BYTES, WINDOW_BYTES)
+                    .take(seen, accounts, List.of(), List.of());
+        } catch (BackupFault | LoginFault e) {
+            throw ApplyFailure.refused("There is no backup, and nothing was done. %s", e.getMessage());
+        }
+        console.err().print(result.text());
+        requireStreamsWithLeader(result, seen, directory);
+    }
+
+    static void requireStreamsWithLeader(BackupView result, ClusterSnapshot seen, String directory)
+            throws ApplyFailure {
+        Set<StreamId> withLeader = seen.streams().stream()
+                .filter(stream -> stream.now().leader() != null)
+                .map(StreamId::of)
+                .collect(Collectors.toSet());
+        List<String> unsaved = result.lines().stream()
+                .filter(line -> line.outcome() instanceof Outcome.Failed)
+                .filter(line -> withLeader.contains(new StreamId(line.account(), line.stream())))
+                .map(line -> line.account() + "/" + line.stream())
+                .toList();
+        if (!unsaved.isEmpty()) {
+            throw ApplyFailure.refused("""
+                    No changes were made, because %s could not be backed up; the reasons are above. Fix them and run
+                    this command again. To continue with the other backups in %s, leave out
+                    `--backup-to`.""", unsaved, ShownWord.of(directory));
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.stretchc.backups.store;
+
+import io.stretchc.backups.codec.ConsumerRequest;
+import io.stretchc.backups.codec.StreamLook;
+import io.stretchc.backups.manifest.BackupManifest;
+import io.stretchc.backups.manifest.BackupManifest.Consumer;
+import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.JetStreamError;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.diag.Quote;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Recreates the durable consumers that the manifest of a backup has and its archive lacks. Up to 2.14, an archive has only
+ * the consumers that are stored on the stream leader; from 2.15 on, it has none if any was unreachable.
+ */
+public record ConsumerRestore(StoredBackup.Whole backup) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** The consumers to recreate. */
+    public List<Consumer> consumers() {
+        return backup.manifest().map(BackupManifest::consumers).orElse(List.of()).stream()
+                .filter(consumer -> !backup.contents().consumers().contains(consumer.name()))
+                .filter(ConsumerRequest::isDurable)
+                .toList();
+    }
+
+    /** What the operator has to know about the consumers after the restore; empty if all came from the archive. */
+    public List<String> remarks() {
+        var remarks = new ArrayList<String>();
+        List<String> recreated = consumers().stream().map(Consumer::name).toList();
+        if (!recreated.isEmpty()) {
+            remarks.add(Quote.text("""
+                    Recreated from the manifest: %s. [It resumes after its|They resume after their] acknowledgement
+                    floor, by `opt_start_seq`, so some messages may be redelivered.""", recreated));
+        }
+        List<String> unreachable =
+                backup.manifest().map(BackupManifest::unreachableConsumers).orElse(List.of());
+        List<String> outdated = unreachable.stream().filter(recreated::contains).toList();
+        List<String> absent =
+                unreachable.stream().filter(name -> !recreated.contains(name)).toList();
+        if (!outdated.isEmpty()) {
+            remarks.add(Quote.text("""
+                    %s had no leader during the backup, so [its position is|their positions are] older, or
+                    reset.""", outdated));
+        }
+        if (!absent.isEmpty()) {
+            remarks.add(Quote.text("""
+                    NOT RESTORED: %s had no leader during the backup. Create [it|them] again.""", absent));
+        }
+        return remarks;
+    }
+
+    /** Creates those that do not exist, so it can be repeated. Returns why some are still missing. */
+    public Optional<String> create(ClusterQuery account) throws QueryFault {
+        String stream = backup.file().stream();
+        var look = new StreamLook(account);
+        Optional<StreamLook.Info> info = look.info(stream);
+        Optional<Set<String>> existing = look.consumerNames(stream);
+        if (info.isEmpty() || existing.isEmpty()) {
+            return Optional.of("the consumers of the stream cannot be listed");
+        }
+        int streamReplicas = info.get().replicas();
+        var failures = new ArrayList<String>();
+        for (Consumer consumer : consumers()) {
+            if (existing.get().contains(consumer.name())) {
+                continue;
+            }
+            ClusterQuery.Reply reply = account.ask(
+                    "$JS.API.CONSUMER.CREATE." + stream + "." + consumer.name(),
+                    ConsumerRequest.create(consumer, backup.file(), streamReplicas),
+                    TIMEOUT);
+            Optional<String> error = reply instanceof ClusterQuery.Reply.Answer answer
+                    ? JetStreamError.in(answer.text())
+                    : Optional.of("no response");
+            error.ifPresent(why -> failures.add(Quote.of(consumer.name()) + " (" + Quote.sentence(why) + ")"));
+        }
+        return failures.isEmpty() ? Optional.empty() : Optional.of("cannot create " + String.join(", ", failures));
+    }
+}

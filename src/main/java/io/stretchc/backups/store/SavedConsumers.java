@@ -1,0 +1,78 @@
+package io.stretchc.backups.store;
+
+import io.stretchc.backups.codec.ConsumerRequest;
+import io.stretchc.backups.codec.StreamLook;
+import io.stretchc.backups.manifest.BackupManifest.Consumer;
+import io.stretchc.backups.manifest.BackupManifest.Position;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Collects the consumers of a stream for its manifest, from the most current source that has each. */
+final class SavedConsumers {
+    private static final Position START = new Position(0, 0);
+
+    private final SortedMap<String, Consumer> consumers = new TreeMap<>();
+    private final SortedSet<String> unreachable = new TreeSet<>();
+
+    /**
+     * Takes the consumers from their list, or else from the reports of the servers.
+     *
+     * @param listed empty without a meta leader
+     * @param observed the consumers in the reports of the servers
+     */
+    SavedConsumers(Optional<StreamLook.Seen> listed, List<ConsumerState> observed) {
+        listed.ifPresent(list -> {
+            list.consumers().forEach(consumer -> consumers.put(consumer.name(), consumer));
+            unreachable.addAll(list.unreachable());
+        });
+        for (ConsumerState state : observed) {
+            if (listed.isEmpty() || unreachable.contains(state.name())) {
+                add(state);
+            }
+        }
+    }
+
+    private void add(ConsumerState state) {
+        ConsumerState.Now now = state.now();
+        if (state.unseen()) {
+            unreachable.add(state.name());
+        } else if (!state.durable()) {
+            unreachable.remove(state.name());
+        } else if (now == null) {
+            unreachable.add(state.name());
+            consumers.put(state.name(), new Consumer(state.name(), START, START, state.json()));
+        } else {
+            unreachable.remove(state.name());
+            var delivered = new Position(now.deliveredConsumer(), now.delivered());
+            var ackFloor = new Position(now.ackFloorConsumer(), now.ackFloor());
+            consumers.put(state.name(), new Consumer(state.name(), delivered, ackFloor, state.json()));
+        }
+    }
+
+    /** Keeps what the backup that is being replaced has of the consumers that are unreachable now. */
+    void keepUnreachable(List<Consumer> former) {
+        former.stream()
+                .filter(consumer -> unreachable.contains(consumer.name()))
+                .filter(ConsumerRequest::isDurable)
+                .forEach(consumer -> consumers.put(consumer.name(), consumer));
+    }
+
+    List<Consumer> all() {
+        return List.copyOf(consumers.values());
+    }
+
+    /** The names of those without a leader whose state is not in the archive either. */
+    List<String> unreachable(Set<String> archived) {
+        return unreachable.stream().filter(name -> !archived.contains(name)).toList();
+    }
+
+    boolean anyUnreachable() {
+        return !unreachable.isEmpty();
+    }
+}

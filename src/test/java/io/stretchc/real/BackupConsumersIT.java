@@ -1,0 +1,163 @@
+package io.stretchc.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nats.client.JetStreamManagement;
+import io.nats.client.Message;
+import io.nats.client.api.AckPolicy;
+import io.nats.client.api.ConsumerConfiguration;
+import io.nats.client.api.RetentionPolicy;
+import io.nats.client.api.StreamConfiguration;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Backups of a stream with three replicas, whose consumers have one each and so are spread over the servers. */
+final class BackupConsumersIT {
+    private static final List<String> CONSUMERS =
+            IntStream.rangeClosed(1, 15).mapToObj(i -> "c" + i).toList();
+    private static final String TOPOLOGY = """
+            format: 1
+            cluster: { name: C, server_version: "%s" }
+            defaults: { listen: 127.0.0.1 }
+            sites:
+              - name: main
+                servers:
+                  - { name: n1, ports: { client: 23611, cluster: 23621 } }
+                  - { name: n2, ports: { client: 23612, cluster: 23622 } }
+                  - { name: n3, ports: { client: 23613, cluster: 23623 } }
+            accounts:
+              - { name: SYS, system: true, users: [{ user: sys, password: { env: PW }, context: { name: sys } }] }
+              - { name: APP, users: [{ user: app, password: { env: PW }, context: { name: app } }] }
+            """;
+
+    @TempDir
+    private Path home = Path.of("");
+
+    @ParameterizedTest
+    @CsvSource({"2.12.15, Limits", "2.12.15, WorkQueue", "2.12.15, Interest"})
+    void consumersThatTheArchiveLacksComeBackWithTheirPositions(String version, RetentionPolicy retention)
+            throws Exception {
+        try (RealCluster cluster = boot(version);
+                Client client = connect()) {
+            assertThat(cluster.names()).hasSize(3);
+            JetStreamManagement streams = fill(client, retention);
+
+            stretchc(0, "backup", topology(), "--out", backups());
+            streams.deleteStream("S");
+            stretchc(0, "restore-stream", backups(), "--topology", topology());
+
+            assertThat(streams.getConsumerNames("S")).containsExactlyInAnyOrderElementsOf(CONSUMERS);
+            for (String consumer : CONSUMERS) {
+                assertThat(next(client, consumer).getData()).as(consumer).containsExactly(2);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "2.15.3")
+    void aConsumerWithoutALeaderIsNamedAndDoesNotBlockTheBackup(String version) throws Exception {
+        try (RealCluster cluster = boot(version);
+                Client client = connect()) {
+            JetStreamManagement streams = fill(client, RetentionPolicy.Limits);
+            var leaders = new TreeMap<String, String>();
+            streams.getConsumers("S")
+                    .forEach(c -> leaders.put(c.getName(), c.getClusterInfo().getLeader()));
+            String streamLeader = Streams.leader(client, "S");
+            String follower = leaders.values().stream()
+                    .filter(server -> !server.equals(streamLeader))
+                    .findFirst()
+                    .orElseThrow();
+            List<String> lost = leaders.keySet().stream()
+                    .filter(c -> follower.equals(leaders.get(c)))
+                    .toList();
+            cluster.kill(follower);
+            await().ignoreExceptions().until(() -> streams.getConsumerNames("S").size() == CONSUMERS.size());
+
+            Stretchc backup = stretchc(3, "backup", topology(), "--out", backups());
+
+            assertThat(backup.out()).contains("APP S: 30 messages", "without a leader: " + String.join(", ", lost));
+            cluster.start("servers/" + follower + ".conf");
+            await().ignoreExceptions().until(() -> streams.getConsumers("S").size() == CONSUMERS.size());
+            streams.deleteStream("S");
+            assertThat(stretchc(0, "restore-stream", backups(), "--topology", topology())
+                            .err())
+                    .contains("NOT RESTORED", lost.get(0));
+            for (String consumer :
+                    CONSUMERS.stream().filter(c -> !lost.contains(c)).toList()) {
+                assertThat(next(client, consumer).getData()).as(consumer).containsExactly(2);
+            }
+        }
+    }
+
+    /** Each consumer has two messages of its own, and has acknowledged the first. */
+    private static JetStreamManagement fill(Client client, RetentionPolicy retention) throws Exception {
+        JetStreamManagement streams = client.connection().jetStreamManagement();
+        var stream = StreamConfiguration.builder()
+                .name("S")
+                .subjects("s.*")
+                .replicas(3)
+                .retentionPolicy(retention)
+                .build();
+        await().ignoreExceptions().until(() -> streams.addStream(stream) != null);
+        for (String name : CONSUMERS) {
+            var consumer = ConsumerConfiguration.builder()
+                    .durable(name)
+                    .filterSubject("s." + name)
+                    .ackPolicy(AckPolicy.Explicit)
+                    .numReplicas(retention == RetentionPolicy.Limits ? 1 : 3)
+                    .memStorage(retention != RetentionPolicy.Limits)
+                    .build();
+            await().ignoreExceptions().until(() -> streams.addOrUpdateConsumer("S", consumer) != null);
+            client.connection().jetStream().publish("s." + name, new byte[] {1});
+            client.connection().jetStream().publish("s." + name, new byte[] {2});
+            next(client, name).ackSync(Duration.ofSeconds(10));
+        }
+        return streams;
+    }
+
+    private static Message next(Client client, String consumer) throws Exception {
+        Message message = client.connection().getConsumerContext("S", consumer).next(Duration.ofSeconds(10));
+        assertThat(message).as("the next message of %s", consumer).isNotNull();
+        return message;
+    }
+
+    private RealCluster boot(String version) throws Exception {
+        Path out = Compiled.text("t.yaml", TOPOLOGY.formatted(version), home);
+        return RealCluster.boot(Binaries.of(version), out.resolve("C"), home, Map.of("PW", "a-password"));
+    }
+
+    private static Client connect() {
+        return Client.connect(RealCluster.client("127.0.0.1:23611", "127.0.0.1:23612", "127.0.0.1:23613")
+                .userInfo("app", "a-password")
+                .build());
+    }
+
+    private Stretchc stretchc(int code, String... words) {
+        Stretchc ran = Stretchc.run(
+                Map.of(
+                        "PW",
+                        "a-password",
+                        "STRETCHC_STATE",
+                        home.resolve("state").toString()),
+                words);
+        assertThat(ran.code()).as(ran.toString()).isEqualTo(code);
+        return ran;
+    }
+
+    private String topology() {
+        return home.resolve("t.yaml").toString();
+    }
+
+    private String backups() {
+        return home.resolve("backups").toString();
+    }
+}
