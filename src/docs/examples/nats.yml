@@ -1,6 +1,19 @@
 # Ansible playbook behind `lifecycle` of a topology: a tag for each command. The inventory has the hosts of the topology.
 # Each server has a unit and a configuration of its own, since a host may run a reserve beside its server.
-- hosts: all
+# Ansible exits with 0 if no host or no tag matches. So the host is a variable, not a limit, and the first play checks both.
+- hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Fail unless the second play has something to do
+      ansible.builtin.assert:
+        that:
+          - host in groups["all"]
+          - ansible_run_tags | length == 1
+          - ansible_run_tags[0] in ["start", "stop", "reload", "deploy", "install", "copy", "set_aside", "revert"]
+        fail_msg: "The inventory must have the host {{ host }}, and -t must name one command."
+      tags: [always]
+
+- hosts: "{{ host }}"
   gather_facts: false
   become: true
   vars:
@@ -38,10 +51,18 @@
       tags: [stop]
     - name: Stop the server
       ansible.builtin.command: "systemctl stop nats-server@{{ server }}"
-      tags: [stop]
+      tags: [stop, set_aside]
     - name: Install a release
       ansible.builtin.copy: { src: "nats-server-{{ version }}", dest: /usr/local/bin/nats-server, mode: "0755" }
       tags: [install]
     - name: Copy the store, before a recovery forces a quorum
-      ansible.builtin.command: "cp -a {{ store }} {{ store }}.{{ run }}"
+      ansible.builtin.shell: >-
+        store={{ store | quote }}; copy="${store%/}.{{ run }}";
+        find -L "$store/jetstream" -type f | grep -q . || { echo "no files in $store/jetstream" >&2; exit 1; };
+        mkdir -m 700 "$copy" && cp -aL "$store/jetstream" "$copy/"
       tags: [copy]
+    - name: Set the data aside, within the store, which may be a mount point or a symbolic link
+      ansible.builtin.shell: >-
+        store={{ store | quote }}; aside="$store/set-aside.{{ run }}";
+        if [ -e "$store/jetstream" ]; then mkdir -m 700 "$aside" && mv "$store/jetstream" "$aside/"; fi
+      tags: [set_aside]

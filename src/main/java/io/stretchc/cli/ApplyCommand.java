@@ -45,14 +45,17 @@ final class ApplyCommand extends Command {
             Confirm that a site is gone or fenced: its servers do not run and will not start by themselves.""");
     private final Value<@Nullable String> reason = text("--reason TEXT", "How you know it; recorded in the journal.");
     private final Value<Boolean> copiesMade =
-            flag("--copies-made", "You have already copied the stores of the survivors, where stretchc cannot do it.");
+            flag("--copies-made", "You have already copied the stores of the survivors; stretchc makes no copies.");
     private final Value<Boolean> noCopies = flag("--no-copy-stores", "Go on without copies of the survivors' stores.");
+    private final Value<Boolean> storesEmpty = flag("--stores-empty", """
+            Confirm that the servers which the plan starts with an empty store have no data. Needed without a terminal
+            if the `command` lifecycle has no `set_aside`.""");
     private final Value<@Nullable String> copies = text("--copies DIR", """
             Directory for the copies of stores (default: PLAN.stores). Each run makes a new directory in it.""");
     private final Value<@Nullable String> backups =
             text("--backups DIR", "Directory of the backups that the plan restores streams from, as given to `plan`.");
     private final Value<@Nullable String> backupTo =
-            text("--backup-to DIR", "Before the first step, back up every stream that has a leader to DIR.");
+            text("--backup-to DIR", "Before the first step, back up every stream that has a leader to DIR, or stop.");
     private final Value<Boolean> dryRun =
             flag("--dry-run", "Show what would be done; change nothing and write nothing.");
     private final Value<Boolean> noLock = flag("--no-lock", """
@@ -124,6 +127,7 @@ final class ApplyCommand extends Command {
                 reason.get(),
                 copiesMade.get(),
                 noCopies.get(),
+                storesEmpty.get(),
                 copies.get(),
                 backups.get(),
                 backupTo.get(),

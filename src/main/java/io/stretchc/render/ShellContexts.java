@@ -4,17 +4,17 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The {@code --context} options that the commands of a plan use, for the commands that a runbook adds to them. */
 final class ShellContexts {
     private static final String OPTION = "--context=";
 
     private final String system;
-    private final Map<String, String> byAccount = new HashMap<>();
+    private final Map<String, String> byAccount = new TreeMap<>();
 
     ShellContexts(Plan plan) {
         system = optionOf(plan.steps().get(0)).orElse(OPTION + "SYS");

@@ -14,30 +14,29 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.Yaml;
 
-/** What ansible-playbook does with the modules that the example uses: {@code PLAYBOOK -l HOST -t TAG -e "NAME=VALUE ..."}. */
+/** What ansible-playbook does with the modules that the example uses: {@code PLAYBOOK -t TAG -e "host=HOST NAME=VALUE ..."}. */
 final class AnsiblePlaybook {
-    private static final Pattern VALUE = Pattern.compile("\\{\\{ (\\w+)( \\| dirname)? }}");
+    private static final Pattern VALUE = Pattern.compile("\\{\\{ (\\w+)( \\| dirname)?(?: \\| quote)? }}");
 
     private final Path playbook;
-    private final String host;
     private final Map<String, String> variables = new HashMap<>();
     private final List<List<String>> commands = new ArrayList<>();
 
-    private AnsiblePlaybook(Path playbook, String host) {
+    private AnsiblePlaybook(Path playbook) {
         this.playbook = playbook;
-        this.host = host;
     }
 
     /** The commands, for {@code scp} and {@code ssh}, that do the same. */
     static List<List<String>> commands(List<String> words) throws IOException {
-        var play = new AnsiblePlaybook(Path.of(words.get(0)), after("-l", words));
+        var play = new AnsiblePlaybook(Path.of(words.get(0)));
         for (String pair : after("-e", words).split(" ", -1)) {
             play.variables.put(pair.replaceFirst("=.*", ""), pair.replaceFirst("[^=]*=", ""));
         }
         List<Map<String, Object>> plays = new Yaml().load(Files.readString(play.playbook));
-        ((Map<?, ?>) Objects.requireNonNull(plays.get(0).get("vars")))
+        Map<String, Object> onHost = plays.get(plays.size() - 1);
+        ((Map<?, ?>) Objects.requireNonNull(onHost.get("vars")))
                 .forEach((name, value) -> play.variables.put(name.toString(), value.toString()));
-        for (Object each : Objects.requireNonNull((List<?>) plays.get(0).get("tasks"))) {
+        for (Object each : Objects.requireNonNull((List<?>) onHost.get("tasks"))) {
             var task = (Map<?, ?>) each;
             if (Objects.requireNonNull((List<?>) task.get("tags")).contains(after("-t", words))) {
                 play.add(task);
@@ -51,6 +50,7 @@ final class AnsiblePlaybook {
     }
 
     private void add(Map<?, ?> task) {
+        String host = Objects.requireNonNull(variables.get("host"), "the playbook needs the variable host");
         if (task.get("ansible.builtin.copy") instanceof Map<?, ?> copy) {
             Path source = playbook.resolveSibling(filled(copy.get("src")));
             String target = filled(copy.get("dest"));

@@ -54,7 +54,8 @@ final class DriversIT {
                 home,
                 "2.12.15",
                 "  kind: command\n  start: [\"" + start + "\", \"{config}\"]\n  stop: [\"" + stop
-                        + "\", \"{config}\"]\n  copy: [cp, -a, \"{store}\", \"" + home + "/copy-of-{server}\"]\n",
+                        + "\", \"{config}\"]\n  copy: [cp, -a, \"{store}\", \"" + home + "/copy-of-{server}\"]\n"
+                        + "  set_aside: [test, \"!\", -e, \"{store}\"]\n",
                 SIX);
 
         assertThat(reserves).containsExactly("stand-ins/us_1.conf", "stand-ins/us_2.conf", "stand-ins/us_3.conf");

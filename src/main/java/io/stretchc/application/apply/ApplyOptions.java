@@ -1,6 +1,7 @@
 package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Connection;
+import io.stretchc.application.session.Console;
 import io.stretchc.language.topology.SiteName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason how that person knows it
  * @param copiesMade whether the stores of the survivors are copied already
  * @param noCopies whether to go on without copies
+ * @param storesEmpty whether the operator has checked that the stores are empty that the plan needs empty
  * @param copies the directory for copies of stores
  * @param backups the directory of the backups that the plan restores from
  * @param backupTo the directory into which every stream is backed up first
@@ -36,6 +38,7 @@ public record ApplyOptions(
         @Nullable String reason,
         boolean copiesMade,
         boolean noCopies,
+        boolean storesEmpty,
         @Nullable String copies,
         @Nullable String backups,
         @Nullable String backupTo,
@@ -46,4 +49,9 @@ public record ApplyOptions(
         String out,
         int moves,
         long moveMegabytes,
-        Connection connection) {}
+        Connection connection) {
+    /** Returns whether the operator can be asked: there is a terminal, and standard input is not the plan. */
+    boolean canAsk(Console console) {
+        return console.asks() && !file.equals("-");
+    }
+}

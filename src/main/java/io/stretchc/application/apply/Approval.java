@@ -59,23 +59,44 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
                         Nobody has confirmed that the site `%s` is gone, and from outside a network partition looks the
                         same. If you know that it is gone, give `--attest-lost %s --reason
                         "..."`.""", site, Quote.plain(site.text())));
-                attested.put(site, "confirmed at a terminal");
+                attested.put(site, askReason(site));
             }
         }
-        boolean copies =
-                plan.steps().stream().anyMatch(s -> !s.action().copies().isEmpty());
-        if (copies && !options.noCopies() && !options.copiesMade() && !driver.copies()) {
-            ask("copied", """
-                    Copy the stores of the servers that the step `copy-stores` names, then type `copied`:""", Quote.text("""
-                    The stores of the survivors should be copied before the quorum is forced, but stretchc cannot copy
-                    them here: copy them and give `--copies-made`, or go on without copies and give
-                    `--no-copy-stores`."""));
+        return new Consent(progress.approved().map(Entry.Approved::how).orElse(given), by, attested, copies(driver));
+    }
+
+    /** How the operator knows that a site is lost, for the journal. */
+    private String askReason(SiteName site) throws ApplyFailure {
+        String reason = options.reason();
+        if (reason == null || reason.isBlank()) {
+            reason =
+                    console.ask(Quote.text("How do you know that `%s` is down? The journal records this:", site) + " ");
         }
-        return new Consent(
-                progress.approved().map(Entry.Approved::how).orElse(given),
-                by,
-                attested,
-                options.noCopies() ? Consent.Copies.DECLINED : Consent.Copies.MADE);
+        if (reason.isBlank()) {
+            throw ApplyFailure.refused("Declaring the site `%s` lost needs a reason. Nothing was done.", site);
+        }
+        return reason;
+    }
+
+    /** Who copies the stores of the survivors. Nothing is asked if the journal has that step as done or skipped. */
+    private Consent.Copies copies(Driver driver) throws ApplyFailure {
+        if (options.noCopies()) {
+            return Consent.Copies.DECLINED;
+        }
+        if (options.copiesMade()) {
+            return Consent.Copies.MADE_BY_OPERATOR;
+        }
+        boolean pending =
+                plan.steps().stream().anyMatch(step -> !step.action().copies().isEmpty() && !progress.done(step.id()));
+        if (!pending || driver.copies()) {
+            return Consent.Copies.MADE;
+        }
+        ask("copied", """
+                Copy the stores of the servers that the step `copy-stores` names, then type `copied`:""", Quote.text("""
+                The stores of the survivors should be copied before the quorum is forced, but stretchc cannot copy
+                them here: copy them and give `--copies-made`, or go on without copies and give
+                `--no-copy-stores`."""));
+        return Consent.Copies.MADE_BY_OPERATOR;
     }
 
     private void approve(List<Step> irreversible) throws ApplyFailure {
@@ -117,7 +138,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
 
     /** Returns whether a person can be asked. */
     private boolean asks() {
-        return console.asks() && !options.file().equals("-");
+        return options.canAsk(console);
     }
 
     private boolean matches(String given) {

@@ -43,27 +43,37 @@ import java.util.stream.Stream;
 record Drivers(Console console, ApplyOptions options, Plan plan, String id, LiveTopology topology, Progress progress) {
     /** The driver of the plan. Of the steps that are left, this names those that a person has to do, and refuses what cannot be done. */
     Driver driver() throws ApplyFailure {
-        Driver driver = choose();
+        var emptyStores = new EmptyStores(console, options, plan, progress);
+        Driver driver = choose(emptyStores);
         var byPerson = new TreeMap<String, List<String>>();
         for (Step step : plan.steps()) {
             Driver.Outcome foreseen = progress.done(step.id()) || !step.action().is(NEEDS_DRIVER)
                     ? null
                     : driver.foreseen(step.action()).orElse(null);
             if (foreseen instanceof Driver.Outcome.Failed failed) {
-                String why = "Step " + Quote.of(step.id()) + " cannot be done. " + failed.why();
-                if (!options.dryRun()) {
-                    throw ApplyFailure.refused("%s So nothing is done.", why);
-                }
-                console.say(why);
+                refuseOrWarn("Step " + Quote.of(step.id()) + " cannot be done. " + failed.why());
             }
             if (foreseen instanceof Driver.Outcome.ByPerson person) {
                 byPerson.computeIfAbsent(person.what(), k -> new ArrayList<>())
                         .add(step.id().text());
             }
         }
+        if (driver instanceof CommandDriver commands) {
+            Optional<String> refusal = emptyStores.refusal(commands::needsEmptyStoreConfirmation);
+            if (refusal.isPresent()) {
+                refuseOrWarn(refusal.get());
+            }
+        }
         byPerson.forEach((why, steps) -> console.say(
                 "You will have to do " + Quote.all(steps) + " by hand when apply asks for it: " + why + "."));
         return driver;
+    }
+
+    private void refuseOrWarn(String why) throws ApplyFailure {
+        if (!options.dryRun()) {
+            throw ApplyFailure.refused("%s So nothing is done.", why);
+        }
+        console.say(why);
     }
 
     /** Refuses to give servers configurations that are older than the topology. */
@@ -88,7 +98,7 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
         }
     }
 
-    private Driver choose() throws ApplyFailure {
+    private Driver choose(EmptyStores emptyStores) throws ApplyFailure {
         var person = new PersonDriver(
                 plan,
                 new HandWords(console, options, topology.topology().backbone()),
@@ -128,7 +138,8 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
                             Path.of(options.out()),
                             run,
                             console.environment().getOrDefault("PATH", ""),
-                            person);
+                            person,
+                            emptyStores);
                 case PROCESS ->
                     plan.steps().stream().anyMatch(s -> s.action().is(NEEDS_DRIVER))
                             ? new ProcessDriver(

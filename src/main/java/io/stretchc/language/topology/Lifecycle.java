@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * How servers are started, stopped and reloaded, their configurations deployed, their releases installed and their stores
- * copied: by a person, as local processes, or by commands given as argument lists. A person does what has no command.
+ * copied or set aside: by a person, as local processes, or by commands given as argument lists. A person does what has no command.
  */
 public record Lifecycle(
         Kind kind,
@@ -15,10 +15,11 @@ public record Lifecycle(
         List<String> reload,
         List<String> deploy,
         List<String> install,
-        List<String> revert) {
+        List<String> revert,
+        List<String> setAside) {
     /** The default: a person does everything. */
-    public static final Lifecycle MANUAL =
-            new Lifecycle(Kind.MANUAL, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+    public static final Lifecycle MANUAL = new Lifecycle(
+            Kind.MANUAL, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     /** The placeholders that differ between servers of one host. */
     private static final List<String> OWN = List.of("{server}", "{config}", "{store}");

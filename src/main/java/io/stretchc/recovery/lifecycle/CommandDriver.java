@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param run when a plan is applied, and which: a part of the names of copies
  * @param programs the directories of programs, as in the variable PATH
  * @param person the driver for actions without a command
+ * @param emptyStores asked before a start that needs an empty store, if no command sets the store aside
  */
 public record CommandDriver(
         Lifecycle lifecycle,
@@ -58,9 +59,14 @@ public record CommandDriver(
         Path out,
         String run,
         String programs,
-        Driver person)
+        Driver person,
+        EmptyStoreConfirmation emptyStores)
         implements Driver {
-    private static final long MOST_MINUTES = 10;
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(10);
+
+    /** A store can have terabytes. */
+    private static final Duration COPY_TIME_LIMIT = Duration.ofHours(12);
+
     private static final Pattern PLACE = Pattern.compile("\\{(server|site|host|store|run|version|config)}");
 
     @Override
@@ -70,7 +76,29 @@ public record CommandDriver(
 
     @Override
     public Outcome start(StartServer action) {
-        return carryOut(action, () -> person.start(action));
+        if (!needsEmptyStoreConfirmation(action)) {
+            return carryOut(action, () -> person.start(action));
+        }
+        ServerModel model = model(action.server(), action.role()).orElseThrow();
+        if (!emptyStores.confirms(action, model)) {
+            return new Outcome.Failed(Quote.text("""
+                    `%s` was not started: nobody has confirmed that its store `%s` on `%s` is empty. Rename the store if
+                    it has any files, and give `--stores-empty`.""", model.name(), model.storeDir(), model.host()));
+        }
+        return withRemark(
+                carryOut(action, () -> person.start(action)),
+                "stretchc has not checked the store; the operator confirmed that it is empty.");
+    }
+
+    /** Returns whether the commands would start a server that needs an empty store on whatever store it has. */
+    public boolean needsEmptyStoreConfirmation(Action action) {
+        return action.needsEmptyStore()
+                && lifecycle.setAside().isEmpty()
+                && byPerson(action).isEmpty();
+    }
+
+    private static Outcome withRemark(Outcome outcome, String remark) {
+        return outcome instanceof Outcome.Acted acted ? new Outcome.Acted(acted.what() + "\n" + remark) : outcome;
     }
 
     @Override
@@ -120,13 +148,15 @@ public record CommandDriver(
     public boolean revert(ServerName server) {
         return !lifecycle.revert().isEmpty()
                 && model(server, Role.SERVER)
-                        .filter(m -> run(lifecycle.revert(), m, version) instanceof Outcome.Acted)
+                        .filter(m -> run(lifecycle.revert(), m, version, TIME_LIMIT) instanceof Outcome.Acted)
                         .isPresent();
     }
 
     @Override
     public Outcome copy(ServerName server) {
-        return carryOut(new CopyStores(List.of(server)), () -> person.copy(server));
+        return withRemark(
+                carryOut(new CopyStores(List.of(server)), () -> person.copy(server)),
+                "stretchc has not checked the copy; it relies on the exit code of the command.");
     }
 
     /** What a person has to do, and what would fail: a command that is not there, or a configuration that was not compiled. */
@@ -171,6 +201,9 @@ public record CommandDriver(
         }
         if (away || action.stops() != null) {
             all.put("stop", lifecycle.stop());
+        }
+        if (action.needsEmptyStore() && !lifecycle.setAside().isEmpty()) {
+            all.put("set_aside", lifecycle.setAside());
         }
         if (away || action.starts() != null) {
             all.put("start", lifecycle.start());
@@ -224,11 +257,12 @@ public record CommandDriver(
         }
         ServerModel model = model(server(action), action.role()).orElseThrow();
         Outcome last = change.apply(file(model));
+        Duration limit = action.copies().isEmpty() ? TIME_LIMIT : COPY_TIME_LIMIT;
         var done = new ArrayList<String>();
         Iterator<List<String>> commands = commands(action).values().iterator();
         while (last instanceof Outcome.Acted acted && commands.hasNext()) {
             done.add(acted.what());
-            last = run(commands.next(), model, Objects.requireNonNullElse(action.installs(), version));
+            last = run(commands.next(), model, Objects.requireNonNullElse(action.installs(), version), limit);
         }
         if (!(last instanceof Outcome.Acted acted)) {
             return last;
@@ -280,21 +314,36 @@ public record CommandDriver(
     }
 
     /** Runs a command to its end; what was done is the command. */
-    private Outcome run(List<String> template, ServerModel model, ServerVersion release) {
+    private Outcome run(List<String> template, ServerModel model, ServerVersion release, Duration limit) {
         List<String> words = words(template, model, release);
-        String shown = Quote.sentence(String.join(" ", words));
-        ProcessResult ran = new ProcessRunner(new ProcessBuilder().environment())
-                .run(words, Path.of("").toAbsolutePath(), Duration.ofMinutes(MOST_MINUTES));
-        return switch (ran.ending()) {
+        Map<String, String> environment = new ProcessBuilder().environment();
+        var output = new CommandTranscript(environment, passwordVariables());
+        String command = output.commandLine(words);
+        ProcessResult result =
+                new ProcessRunner(environment).run(words, Path.of("").toAbsolutePath(), limit);
+        return switch (result.ending()) {
             case NOT_STARTED -> new Outcome.Failed(missing(words.get(0)));
             case TIMED_OUT ->
-                new Outcome.Failed(Quote.text("The command `%s` did not end within %s minutes.", shown, MOST_MINUTES));
+                failed(command, output.tail(result), "did not end within " + limit.toMinutes() + " minutes");
             case EXITED ->
-                ran.ok()
-                        ? new Outcome.Acted(shown)
-                        : new Outcome.Failed(Quote.text(
-                                "The command `%s` ended with exit code %s: %s.",
-                                shown, ran.exit(), Quote.sentence((ran.out() + ran.err()).strip())));
+                result.ok()
+                        ? new Outcome.Acted(command)
+                        : failed(command, output.tail(result), "exited with code " + result.exit());
         };
+    }
+
+    private static Outcome failed(String command, String tail, String ending) {
+        String subject = "The command `" + command + "` ";
+        return new Outcome.Failed(
+                tail.isEmpty()
+                        ? subject + ending + ", without any output."
+                        : subject + "failed. Its output ends with:\n" + tail + "It " + ending + ".");
+    }
+
+    private List<String> passwordVariables() {
+        return cluster.access().accounts().stream()
+                .flatMap(account -> account.users().stream())
+                .flatMap(user -> Stream.ofNullable(user.passwordVariable()))
+                .toList();
     }
 }

@@ -18,6 +18,7 @@ import io.stretchc.recovery.steps.UpgradeServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,11 +56,18 @@ public record ProcessDriver(
                 return new Outcome.Failed("The store of " + Quote.of(action.server()) + ", " + server.store()
                         + ", must be empty, but is not. Move it away.");
             }
-            Files.createDirectories(server.log().toAbsolutePath().getParent());
+            prepareLog(server);
             run(server);
             return new Outcome.Acted(
                     "started " + Quote.of(action.server()) + "; its output goes to " + server.log() + ".");
         });
+    }
+
+    /** Creates the log file first, so that a server is not stopped and then fails to start for the lack of one. */
+    private static void prepareLog(LabServer server) throws IOException {
+        Files.createDirectories(server.log().toAbsolutePath().getParent());
+        Files.newOutputStream(server.log(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)
+                .close();
     }
 
     private static void run(LabServer server) throws LabFault {
@@ -109,6 +117,10 @@ public record ProcessDriver(
     @Override
     public Outcome restart(RestartServer action, boolean answers) {
         return change(action.server(), action.role(), server -> {
+            if (!Files.isRegularFile(server.configuration())) {
+                return ServerFile.missing(server.configuration());
+            }
+            prepareLog(server);
             if (!Processes.end(server) && answers) {
                 return elsewhere(server, "", "restarted from here. Restart");
             }
@@ -122,6 +134,7 @@ public record ProcessDriver(
         return change(action.server(), action.role(), server -> {
             LabServer before = server.on(action.from(), binaries.of(action.from()));
             LabServer after = server.on(action.to(), binaries.of(action.to()));
+            prepareLog(after);
             if (!Processes.end(before) && answers) {
                 return elsewhere(before, "nats-server " + action.from() + " and ", "upgraded from here. Upgrade");
             }

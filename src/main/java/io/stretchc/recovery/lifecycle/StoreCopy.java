@@ -10,6 +10,8 @@ import io.stretchc.recovery.run.Driver.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -18,11 +20,12 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
+import java.util.EnumSet;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the store directory of a running server to a new place. Files that the server deletes meanwhile are left out;
+ * Copies the store directory of a running server to a new place, following symbolic links. Files that the server deletes meanwhile are left out;
  * files that it appends to are copied up to their present length. Each file is read back and compared with what was read
  * from the store. The copy is complete when its directory has its final name; until then its name ends in {@code .part}.
  * The digests of its files are beside it, in the format of {@code sha256sum}.
@@ -41,6 +44,13 @@ final class StoreCopy {
         this.name = name;
     }
 
+    /** The store is not what a running server leaves on disk, so a copy of it would be worthless. */
+    static final class UnusableStore extends IOException {
+        UnusableStore(Path path, String problem) {
+            super(Quote.shown(path.toString()) + " " + problem);
+        }
+    }
+
     /** Copies the store of a server into a directory that has no copy of it yet. */
     static Outcome of(ServerName server, Path store, Path copies) {
         Path target = copies.resolve(server.text());
@@ -50,6 +60,9 @@ final class StoreCopy {
         } catch (FileAlreadyExistsException e) {
             return new Outcome.Failed("The store of " + Quote.of(server) + " was not copied, since " + target
                     + " exists already. Name another directory with `--copies`.");
+        } catch (UnusableStore e) {
+            return new Outcome.Failed("The store of " + Quote.of(server) + " was not copied: " + e.getMessage()
+                    + ". Copy the directory that the server uses yourself, then run apply with `--copies-made`.");
         } catch (IOException e) {
             return new Outcome.Failed("The store of " + Quote.of(server) + " cannot be copied to " + copies + ": "
                     + Quote.sentence(String.valueOf(e.getMessage()))
@@ -81,33 +94,47 @@ final class StoreCopy {
     }
 
     private void make() throws IOException {
+        if (!Files.isDirectory(store)) {
+            throw new UnusableStore(store, "does not exist, or is not a directory");
+        }
         Files.createDirectories(made, OwnerOnly.directory());
-        Files.walkFileTree(store, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
-                    throws IOException {
-                Files.createDirectories(place(directory), OwnerOnly.directory());
-                return FileVisitResult.CONTINUE;
-            }
+        Files.walkFileTree(
+                store, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
+                            throws IOException {
+                        Files.createDirectories(place(directory), OwnerOnly.directory());
+                        return FileVisitResult.CONTINUE;
+                    }
 
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                if (attributes.isRegularFile()) {
-                    copy(file);
-                }
-                return FileVisitResult.CONTINUE;
-            }
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                        if (attributes.isSymbolicLink()) {
+                            throw new UnusableStore(file, "is a symbolic link whose target is missing");
+                        }
+                        if (attributes.isRegularFile()) {
+                            copy(file);
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
 
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-                return gone(e);
-            }
+                    @Override
+                    public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                        if (e instanceof FileSystemLoopException) {
+                            throw new UnusableStore(file, "is a symbolic link to a directory above it");
+                        }
+                        return gone(e);
+                    }
 
-            @Override
-            public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException e) throws IOException {
-                return e == null ? FileVisitResult.CONTINUE : gone(e);
-            }
-        });
+                    @Override
+                    public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException e)
+                            throws IOException {
+                        return e == null ? FileVisitResult.CONTINUE : gone(e);
+                    }
+                });
+        if (files == 0) {
+            throw new UnusableStore(store, "has no files");
+        }
     }
 
     /** The server deletes files while it compacts its store. */

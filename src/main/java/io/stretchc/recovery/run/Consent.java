@@ -20,9 +20,11 @@ public record Consent(String how, String by, SortedMap<SiteName, String> atteste
 
     /** The decisions about the stores of survivors before the quorum is forced. */
     public enum Copies {
-        /** They are copied, by the driver or a person. */
+        /** The driver copies them; if it cannot, the operator has. */
         MADE,
         /** The operator goes on without copies. */
-        DECLINED
+        DECLINED,
+        /** The operator has copied them, whether or not the driver could. */
+        MADE_BY_OPERATOR
     }
 }

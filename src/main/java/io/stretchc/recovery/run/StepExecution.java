@@ -58,6 +58,7 @@ final class StepExecution {
     private final boolean calledBefore;
     private final boolean sentBefore;
     final StepCalls calls;
+    private final StepCalls consumerCalls;
     private final long begun;
     private final Copying copying = new Copying();
     private final Repairs repairs;
@@ -75,6 +76,7 @@ final class StepExecution {
         this.calledBefore = run.progress.called(step.id());
         this.sentBefore = run.progress.sending(step.id());
         this.calls = new StepCalls(run, step);
+        this.consumerCalls = new StepCalls(run, step);
         this.given = new GivenConfiguration(run, step.action());
         this.begun = run.pace().nanos();
         this.lasting = new Lasting(run.pace());
@@ -96,6 +98,9 @@ final class StepExecution {
         }
         boolean former = given.isFormer(seen);
         if (!after.isEmpty() && !mustCall() && !former && unmet(after, seen).isEmpty()) {
+            if (!consumersRestored()) {
+                return false;
+            }
             if (given.remark().isPresent()) {
                 run.note(step, given.remark().get());
             }
@@ -131,14 +136,54 @@ final class StepExecution {
                 id -> Stream.concat(step.before().stream(), after.stream())
                         .anyMatch(c -> c.concerns(id) && !c.holds(seen)),
                 run.pace().nanos());
-        if (left().isZero()) {
+        if (left().isZero() && !isCopyingStores()) {
             throw ApplyFailure.stopped("%s", late(seen));
         }
         return false;
     }
 
     private Optional<Call> call(Action action, ClusterSnapshot seen) {
+        ServerName started = action.starts();
+        if (action.needsEmptyStore() && started != null && seen.server(started).isPresent()) {
+            // an interrupted run has started it, and the driver would take its store away
+            String name = Quote.of(started);
+            return Optional.of(
+                    new Call("start " + name, step.within(), () -> Call.Reply.good(name + " is running already.")));
+        }
         return action.accept(run.calls(seen, this::sending));
+    }
+
+    /**
+     * Creates the consumers that the archive of a restored stream lacks; returns whether none is missing any more. This is
+     * a call of its own, so that it is also made if an interrupted run has restored the stream.
+     */
+    private boolean consumersRestored() throws ApplyFailure, RecorderFault {
+        StreamId stream = step.action().stream();
+        Optional<Call> call = stream != null && step.action().backup() != null
+                ? run.setup.cluster().restoreConsumers(stream)
+                : Optional.empty();
+        if (call.isEmpty()) {
+            return true;
+        }
+        consumerCalls.collect();
+        if (consumerCalls.succeeded()) {
+            run.note(step, consumerCalls.lastAnswer());
+            return true;
+        }
+        if (left().isZero() && !consumerCalls.underWay() && consumerCalls.made()) {
+            throw ApplyFailure.stopped("""
+                    Step `%s` has restored the stream, but not all of its consumers: %s Fix the cause, then run apply
+                    again.""", step.id(), consumerCalls.lastAnswer());
+        }
+        if (consumerCalls.due()) {
+            consumerCalls.make(call.get());
+        }
+        return false;
+    }
+
+    /** Copies take as long as the stores are large, so the time limit of the step does not end them. */
+    private boolean isCopyingStores() {
+        return !step.action().copies().isEmpty() && calls.underWay();
     }
 
     /** Ends a wait for messages that cannot come any more. */
@@ -260,7 +305,8 @@ final class StepExecution {
             run.note(step, "the operator goes on without copies of " + servers);
             return done(How.DECLINED);
         }
-        if (!run.setup.driver().copies()) {
+        if (run.setup.consent().copies() == Consent.Copies.MADE_BY_OPERATOR
+                || !run.setup.driver().copies()) {
             run.note(step, "the operator has copied the stores of " + servers);
             return done(How.SEEN);
         }
@@ -316,6 +362,9 @@ final class StepExecution {
 
     /** How long it may still take, for the operator. */
     String outlook() {
+        if (isCopyingStores()) {
+            return "copying";
+        }
         return copying.outlook()
                 .orElseGet(() -> left().toSeconds() + " s left of " + patience().toSeconds() + " s");
     }

@@ -88,6 +88,11 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
         return is(Trait.STARTS) ? server() : null;
     }
 
+    /** Returns whether it starts a server whose store must be empty. */
+    default boolean needsEmptyStore() {
+        return false;
+    }
+
     /** The server that no longer runs after the step. */
     default @Nullable ServerName stops() {
         return is(Trait.STOPS) ? server() : null;

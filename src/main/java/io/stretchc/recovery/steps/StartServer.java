@@ -20,6 +20,11 @@ public record StartServer(ServerName server, Role role, SiteName site, boolean b
         return "Start the " + role.title() + " " + server + " in " + site + (blank ? ", with an empty store" : "");
     }
 
+    @Override
+    public boolean needsEmptyStore() {
+        return blank;
+    }
+
     /** A stand-in is the same member as the original that would come back. */
     @Override
     public boolean is(Trait trait) {

@@ -84,6 +84,7 @@ class CompiledFilesTest {
                 null,
                 false,
                 false,
+                false,
                 null,
                 null,
                 null,

@@ -37,6 +37,7 @@ class CommandDriverTest {
     private static final ServerName SERVER = new ServerName("us_1");
     private static final List<String> NONE = List.of();
     private static final StartServer START = new StartServer(SERVER, Role.SERVER, new SiteName("us"), false);
+    private static final StartServer START_EMPTY = new StartServer(SERVER, Role.SERVER, new SiteName("us"), true);
     private static final StopServer STOP = new StopServer(SERVER, Role.SERVER);
     private static final UpgradeServer UPGRADE =
             new UpgradeServer(SERVER, Role.SERVER, new ServerVersion(2, 10, 27), new ServerVersion(2, 12, 15), false);
@@ -49,6 +50,8 @@ class CommandDriverTest {
 
     private Map<ServerName, String> former = Map.of();
 
+    private boolean storeConfirmedEmpty = true;
+
     private static final String RUN = "2026-12-18T03.45.10Z-3f2a9c1d07be";
 
     @BeforeEach
@@ -59,8 +62,8 @@ class CommandDriverTest {
 
     @Test
     void theFormerConfigurationIsPutBackByItsCommand() throws IOException {
-        CommandDriver driver = driver(new Lifecycle(
-                Lifecycle.Kind.COMMAND, NONE, NONE, NONE, NONE, NONE, NONE, recorded("revert", "{host}", "{server}")));
+        CommandDriver driver =
+                driver(commands(NONE, NONE, NONE, NONE, NONE, NONE, recorded("revert", "{host}", "{server}")));
 
         assertThat(driver.revert(SERVER)).isTrue();
         assertThat(driver(with(NONE, NONE)).revert(SERVER)).isFalse();
@@ -137,7 +140,47 @@ class CommandDriverTest {
         assertThat(driver.stop(STOP))
                 .isInstanceOf(Outcome.Failed.class)
                 .asString()
-                .contains("ended with exit code 3", "the disk is full");
+                .contains("exited with code 3", "the disk is full");
+    }
+
+    @Test
+    void aFailureShowsTheEndOfTheOutputLineByLine() {
+        String script = "seq 500; printf 'cloning ssh://git@host/repo\\r\\nFATAL: no space\\n' >&2; exit 3";
+
+        assertThat(driver(with(NONE, List.of("/bin/sh", "-c", script))).stop(STOP))
+                .asString()
+                .contains("    500\n    cloning ssh://git@host/repo\n    FATAL: no space\nIt exited with code 3.")
+                .doesNotContain("    1\n");
+    }
+
+    @Test
+    void aStoreIsSetAsideOnlyBeforeAStartThatNeedsItEmpty() throws IOException {
+        storeConfirmedEmpty = false;
+        List<String> start = List.of("test", "-e", home + "/aside.called");
+        CommandDriver driver = driver(settingAside(recorded("aside", "{store}", "{run}"), start));
+
+        driver.start(START);
+        assertThat(home.resolve("aside.called")).doesNotExist();
+
+        assertThat(driver.start(START_EMPTY)).isInstanceOf(Outcome.Acted.class);
+        assertThat(called("aside")).containsExactly(home + "/a store/us_1", RUN);
+    }
+
+    @Test
+    void aServerIsNotStartedIfItsStoreCannotBeSetAside() throws IOException {
+        assertThat(driver(settingAside(List.of("false"), start("{server}"))).start(START_EMPTY))
+                .isInstanceOf(Outcome.Failed.class);
+
+        assertThat(home.resolve("start.called")).doesNotExist();
+    }
+
+    @Test
+    void withoutSetAsideAnEmptyStoreNeedsAConfirmation() throws IOException {
+        storeConfirmedEmpty = false;
+
+        assertThat(driver(with(start("{server}"), NONE)).start(START_EMPTY)).isInstanceOf(Outcome.Failed.class);
+
+        assertThat(home.resolve("start.called")).doesNotExist();
     }
 
     /** More than a pipe holds: a command whose output nobody read would wait for ever. */
@@ -179,8 +222,7 @@ class CommandDriverTest {
         former = Map.of(us9, text);
         cluster = cluster.withReserves(
                 List.of(ServerModel.former(us9, Role.SERVER, new SiteName("us"), "10.1.1.9", "/data/us_9")));
-        CommandDriver driver = driver(new Lifecycle(
-                Lifecycle.Kind.COMMAND,
+        CommandDriver driver = driver(commands(
                 NONE,
                 recorded("stop", "{host}", "{server}"),
                 NONE,
@@ -202,8 +244,7 @@ class CommandDriverTest {
     @Test
     void aReleaseIsInstalledBeforeTheServerStops() throws IOException {
         Path order = home.resolve("order");
-        CommandDriver driver = driver(new Lifecycle(
-                Lifecycle.Kind.COMMAND,
+        CommandDriver driver = driver(commands(
                 List.of("/bin/sh", "-c", "echo start >> '" + order + "'"),
                 List.of("/bin/sh", "-c", "echo stop >> '" + order + "'"),
                 NONE,
@@ -265,15 +306,8 @@ class CommandDriverTest {
 
     @Test
     void aCopyIsMadeByItsCommand() throws IOException {
-        CommandDriver driver = driver(new Lifecycle(
-                Lifecycle.Kind.COMMAND,
-                NONE,
-                NONE,
-                recorded("copy", "{store}", "/copies/{run}/{server}"),
-                NONE,
-                NONE,
-                NONE,
-                NONE));
+        CommandDriver driver = driver(
+                commands(NONE, NONE, recorded("copy", "{store}", "/copies/{run}/{server}"), NONE, NONE, NONE, NONE));
 
         assertThat(driver.copies()).isTrue();
         assertThat(driver.foreseen(new CopyStores(List.of(SERVER)))).isEmpty();
@@ -284,8 +318,7 @@ class CommandDriverTest {
     @Test
     void newTagsAreInTheFileBeforeTheCommandReloadsIt() throws IOException {
         Path file = configuration();
-        CommandDriver driver = driver(new Lifecycle(
-                Lifecycle.Kind.COMMAND,
+        CommandDriver driver = driver(commands(
                 NONE,
                 NONE,
                 NONE,
@@ -302,8 +335,7 @@ class CommandDriverTest {
 
     @Test
     void aFileThatCannotBeChangedIsNotReloaded() throws IOException {
-        CommandDriver driver = driver(new Lifecycle(
-                Lifecycle.Kind.COMMAND, NONE, NONE, NONE, recorded("reload", "{config}"), NONE, NONE, NONE));
+        CommandDriver driver = driver(commands(NONE, NONE, NONE, recorded("reload", "{config}"), NONE, NONE, NONE));
 
         assertThat(driver.retag(new RetagServer(SERVER, List.of("ha:2")))).isInstanceOf(Outcome.Failed.class);
 
@@ -334,7 +366,22 @@ class CommandDriverTest {
     }
 
     private static Lifecycle with(List<String> start, List<String> stop) {
-        return new Lifecycle(Lifecycle.Kind.COMMAND, start, stop, NONE, NONE, NONE, NONE, NONE);
+        return commands(start, stop, NONE, NONE, NONE, NONE, NONE);
+    }
+
+    private static Lifecycle commands(
+            List<String> start,
+            List<String> stop,
+            List<String> copy,
+            List<String> reload,
+            List<String> deploy,
+            List<String> install,
+            List<String> revert) {
+        return new Lifecycle(Lifecycle.Kind.COMMAND, start, stop, copy, reload, deploy, install, revert, NONE);
+    }
+
+    private static Lifecycle settingAside(List<String> setAside, List<String> start) {
+        return new Lifecycle(Lifecycle.Kind.COMMAND, start, NONE, NONE, NONE, NONE, NONE, NONE, setAside);
     }
 
     private CommandDriver driver(Lifecycle lifecycle) {
@@ -346,6 +393,7 @@ class CommandDriverTest {
                 home.resolve("out"),
                 RUN,
                 "/bin",
-                new PersonDriver(LostSite.recover("2.10.27"), text -> text, question -> false));
+                new PersonDriver(LostSite.recover("2.10.27"), text -> text, question -> false),
+                (action, server) -> storeConfirmedEmpty);
     }
 }

@@ -81,6 +81,13 @@ class ProcessDriverTest {
     }
 
     @Test
+    void aRestartCreatesTheLogDirectory() {
+        driver.restart(new RestartServer(SERVER, Role.SERVER), false);
+
+        assertThat(home.resolve("out/STRETCH.logs/us_1.log")).exists();
+    }
+
+    @Test
     void aReserveThatTheTopologyDoesNotHaveIsRefused() {
         assertThat(driver.start(new StartServer(SERVER, Role.STAND_IN, new SiteName("us"), true)))
                 .isInstanceOf(Outcome.Failed.class)

@@ -9,6 +9,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,15 +96,26 @@ class StoreCopyTest {
     }
 
     @Test
-    void aLinkIsNotFollowedOutOfTheStore() throws IOException {
-        write(home.resolve("elsewhere/secret"), "secret");
-        Files.createSymbolicLink(store.resolve("link"), home.resolve("elsewhere/secret"));
-        Files.createSymbolicLink(store.resolve("directory"), home.resolve("elsewhere"));
+    void symbolicLinksAreFollowedAtAnyDepth() throws IOException {
+        write(home.resolve("volume/streams/bar/msgs/1.blk"), "elsewhere");
+        Files.createSymbolicLink(store.resolve("jetstream/OTHER"), home.resolve("volume"));
 
-        StoreCopy.copy(store, target);
+        StoreCopy.copy(Files.createSymbolicLink(home.resolve("link"), store), target);
 
-        assertThat(target.resolve("link")).doesNotExist();
-        assertThat(target.resolve("directory")).doesNotExist();
+        assertThat(target.resolve("jetstream/APP/streams/foo/msgs/1.blk")).hasContent("12345");
+        assertThat(target.resolve("jetstream/OTHER/streams/bar/msgs/1.blk")).hasContent("elsewhere");
+        assertThat(Files.isSymbolicLink(target.resolve("jetstream/OTHER"))).isFalse();
+    }
+
+    @Test
+    void aMissingEmptyOrPartlyMissingStoreIsNotCopied() throws IOException {
+        Files.createDirectories(home.resolve("empty/jetstream"));
+        Files.createSymbolicLink(store.resolve("jetstream/OTHER"), home.resolve("unmounted"));
+
+        for (Path unusable : List.of(home.resolve("missing"), home.resolve("empty"), store)) {
+            assertThatThrownBy(() -> StoreCopy.copy(unusable, target)).isInstanceOf(StoreCopy.UnusableStore.class);
+            assertThat(target).doesNotExist();
+        }
     }
 
     @Test

@@ -1,0 +1,92 @@
+package io.stretchc.application.apply;
+
+import io.stretchc.application.session.Console;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.diag.Quote;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.lifecycle.EmptyStoreConfirmation;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Obtains the confirmation that a store is empty: from {@code --stores-empty}, or at a terminal before the start. */
+final class EmptyStores implements EmptyStoreConfirmation {
+    private final Console console;
+    private final ApplyOptions options;
+
+    /** The steps that were not done when this run began, which is when the operator gave the option. */
+    private final List<Step> pending;
+
+    /** The pending steps that an earlier run has begun: their servers may be running already. */
+    private final List<Step> begun;
+
+    EmptyStores(Console console, ApplyOptions options, Plan plan, Progress progress) {
+        this.console = console;
+        this.options = options;
+        this.pending =
+                plan.steps().stream().filter(step -> !progress.done(step.id())).toList();
+        this.begun = pending.stream().filter(step -> progress.called(step.id())).toList();
+    }
+
+    @Override
+    public boolean confirms(StartServer action, ServerModel server) {
+        if (isConfirmedByOption(action)) {
+            return true;
+        }
+        return options.canAsk(console)
+                && console.ask(Quote.text("""
+                        `%s` must start with an empty store, and stretchc cannot check that. On the host `%s`, rename `%s`
+                        if it has any files. Then type `empty`:""", server.name(), server.host(), server.storeDir()) + " ")
+                        .equals("empty");
+    }
+
+    /**
+     * Why this run would reach a start that nobody can confirm; empty if it would not.
+     *
+     * @param needsConfirmation whether the driver relies on the operator for the store of a start
+     */
+    Optional<String> refusal(Predicate<Action> needsConfirmation) {
+        if (options.canAsk(console)) {
+            return Optional.empty();
+        }
+        for (Step step : pending) {
+            Action start = step.action();
+            if (!begun.contains(step) && needsConfirmation.test(start) && !isConfirmedByOption(start)) {
+                return Optional.of(refusal(step, start));
+            }
+            if (step.id().text().equals(options.pauseAfter())) {
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String refusal(Step step, Action start) {
+        String remedy = pendingStop(start)
+                .map(stop -> Quote.text("""
+                        apply with `--pause-after %s`, rename the store, then apply with `--stores-empty`""", stop.id()))
+                .orElse("check that the stores of the servers that the plan starts empty have no files, then apply"
+                        + " with `--stores-empty`");
+        return Quote.text("""
+                Step `%s` needs an empty store, but `lifecycle` has no `set_aside` command, so `%s` could start with
+                old data. Add that command and plan again; or %s.""", step.id(), start.server(), remedy);
+    }
+
+    /** The option cannot be true of a server that is still to be stopped: it is using its store. */
+    private boolean isConfirmedByOption(Action start) {
+        return options.storesEmpty() && pendingStop(start).isEmpty();
+    }
+
+    private Optional<Step> pendingStop(Action start) {
+        return pending.stream()
+                .takeWhile(step -> !step.action().equals(start))
+                .filter(step -> Objects.equals(start.starts(), step.action().stops())
+                        && step.action().role() == start.role())
+                .findFirst();
+    }
+}

@@ -1,0 +1,177 @@
+package io.stretchc.application.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.application.session.Connection;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.Engines;
+import io.stretchc.application.session.Terminal;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.lifecycle.PersonDriver;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Consent;
+import io.stretchc.recovery.run.SimulatedCluster;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
+import java.io.ByteArrayInputStream;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** What {@code apply} asks the operator, at a terminal and without one. */
+class ApprovalTest {
+    private static final SiteName US = new SiteName("us");
+    private static final String ID = "sha256:" + "a".repeat(64);
+
+    private final Progress progress = new Progress();
+    private Plan plan = LostSite.recover("2.10.27");
+    private Console console = console(Terminal.NONE, "");
+    private boolean copiesMade;
+    private boolean storesEmpty;
+    private @Nullable String pauseAfter;
+
+    @Test
+    void resumingDoesNotAskForCopiesThatTheJournalRecords() throws ApplyFailure {
+        progress.add(new Entry.Attested(Instant.EPOCH, US, "fire", "me"));
+        assertThatThrownBy(this::consent).hasMessageContaining("--copies-made");
+
+        done("copy-stores");
+
+        assertThat(consent().attested()).containsEntry(US, "fire");
+    }
+
+    @Test
+    void copiesThatTheOperatorMadeAreNotLeftToTheDriver() throws ApplyFailure {
+        progress.add(new Entry.Attested(Instant.EPOCH, US, "fire", "me"));
+        copiesMade = true;
+
+        assertThat(consent().copies()).isEqualTo(Consent.Copies.MADE_BY_OPERATOR);
+    }
+
+    @Test
+    void aTerminalAsksHowTheOperatorKnowsThatTheSiteIsLost() throws ApplyFailure {
+        typed("us\nthe building has no power\ncopied\n");
+        assertThat(consent().attested()).containsEntry(US, "the building has no power");
+
+        typed("us\n\ncopied\n");
+        assertThatThrownBy(this::consent).hasMessageContaining("needs a reason");
+    }
+
+    @Test
+    void withoutATerminalAnEmptyStoreNeedsTheOption() {
+        assertThat(emptyStoreRefusal()).get().asString().contains("start-emea_4", "--stores-empty");
+
+        storesEmpty = true;
+        assertThat(emptyStoreRefusal()).isEmpty();
+    }
+
+    @Test
+    void aStartThatTheJournalRecordsNeedsNoConfirmation() {
+        done("start-emea_4");
+
+        assertThat(emptyStoreRefusal()).isEmpty();
+    }
+
+    @Test
+    void theOptionDoesNotCoverAServerThatIsStillToBeStopped() {
+        plan = PlannedScenario.of("refill", "2.10.27").plan();
+        storesEmpty = true;
+        String lastStop = LostSite.ids(plan).stream()
+                .filter(id -> id.startsWith("stop-"))
+                .reduce((a, b) -> b)
+                .orElseThrow();
+        assertThat(emptyStoreRefusal()).get().asString().contains("--pause-after stop-");
+
+        pauseAfter = lastStop;
+        assertThat(emptyStoreRefusal()).isEmpty();
+
+        LostSite.ids(plan).stream().filter(id -> id.startsWith("stop-")).forEach(this::done);
+        pauseAfter = null;
+        assertThat(emptyStoreRefusal()).isEmpty();
+    }
+
+    @Test
+    void aTerminalAsksBeforeEachStartWithAnEmptyStore() {
+        var start = (StartServer) plan.steps().stream()
+                .map(Step::action)
+                .filter(StartServer.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+        ServerModel server = LostSite.RICH.backbone().reserves().get(0);
+        typed("empty\nno\n");
+        var emptyStores = new EmptyStores(console, options(), plan, progress);
+
+        assertThat(emptyStoreRefusal()).isEmpty();
+        assertThat(emptyStores.confirms(start, server)).isTrue();
+        assertThat(emptyStores.confirms(start, server)).isFalse();
+    }
+
+    private Consent consent() throws ApplyFailure {
+        return new Approval(console, options(), plan, ID, progress, "me")
+                .consent(new PersonDriver(plan, text -> text, question -> false));
+    }
+
+    private Optional<String> emptyStoreRefusal() {
+        return new EmptyStores(console, options(), plan, progress).refusal(Action::needsEmptyStore);
+    }
+
+    private void done(String step) {
+        progress.add(new Entry.Done(Instant.EPOCH, new StepId(step), 0, Entry.How.SEEN));
+    }
+
+    private void typed(String answers) {
+        console = console(Terminal.of("out,err"), answers);
+    }
+
+    private ApplyOptions options() {
+        return new ApplyOptions(
+                "plan.yaml",
+                null,
+                ID,
+                false,
+                List.of(),
+                null,
+                copiesMade,
+                false,
+                storesEmpty,
+                null,
+                null,
+                null,
+                false,
+                false,
+                pauseAfter,
+                null,
+                "out",
+                1,
+                1,
+                Connection.NONE);
+    }
+
+    private static Console console(Terminal terminal, String input) {
+        var nowhere = new PrintWriter(Writer.nullWriter());
+        return new Console(
+                nowhere,
+                nowhere,
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                Map.of(),
+                terminal,
+                Terminal.NONE,
+                Engines.lazy(),
+                new SimulatedCluster(LostSite.world("2.10.27")));
+    }
+}
