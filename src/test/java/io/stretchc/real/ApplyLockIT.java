@@ -45,7 +45,7 @@ final class ApplyLockIT {
 
     private DelayedLink route;
     private RealCluster cluster;
-    private List<ServerState> servers;
+    private List<ServerState> servers = List.of();
 
     @BeforeAll
     void startTwoDistantServers(@TempDir Path home) throws Exception {

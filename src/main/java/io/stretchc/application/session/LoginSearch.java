@@ -65,7 +65,7 @@ record LoginSearch(
         TopologyLogins users = topology == null ? null : new TopologyLogins(topology.backbone(), environment, wanting);
         Optional<Logins> own = lab.isPresent()
                 ? Optional.of(Labs.logins(lab.get(), cluster(lab.get().backbone())))
-                : users == null ? Optional.empty() : users.find();
+                : ownSystemLogin(users);
         Logins base = lab.isPresent() ? own.orElseThrow() : base(own);
         Login system = lab.isPresent() ? placed(base.system()) : changed(base.system());
         if (own.isEmpty() && !asked() && system.credentials() instanceof Credentials.None) {
@@ -79,12 +79,31 @@ record LoginSearch(
                             + "You can also give --lab, --context, or --server with --user, --creds or --nkey.");
         }
         var accounts = new TreeMap<String, Login>();
-        own.ifPresent(o -> o.accounts().forEach((name, login) -> accounts.put(name, login.at(system.urls()))));
+        if (lab.isPresent()) {
+            base.accounts().forEach((name, login) -> accounts.put(name, login.at(system.urls())));
+        } else if (users != null) {
+            accounts.putAll(users.accounts(system));
+        }
         for (Map.Entry<String, String> e : given.accountContexts().entrySet()) {
             accounts.put(e.getKey(), new Contexts(environment).load(e.getValue()));
         }
         wanting.keySet().removeAll(accounts.keySet());
         return new Logins(system, accounts, wanting, base.origin());
+    }
+
+    /**
+     * The login of a system user of the topology. A user without a context says nothing about TLS files, so the selected
+     * context of the nats CLI takes precedence over it.
+     */
+    private Optional<Logins> ownSystemLogin(@Nullable TopologyLogins users) throws LoginFault {
+        if (users == null) {
+            return Optional.empty();
+        }
+        Optional<Login> login = users.systemContext();
+        if (login.isEmpty() && (asked() || new Contexts(environment).selected().isEmpty())) {
+            login = users.systemUser();
+        }
+        return login.map(system -> new Logins(system, new TreeMap<>(), "the topology's system user"));
     }
 
     /** The cluster of a lab, also with the accounts that the topology is about to give it. */

@@ -3,58 +3,147 @@ package io.stretchc.application.session;
 import io.stretchc.compiler.compile.ContextWriter;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.AllowDeny;
 import io.stretchc.language.topology.ContextSpec;
+import io.stretchc.language.topology.Permissions;
+import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.UserSpec;
 import io.stretchc.nats.Contexts;
 import io.stretchc.nats.Login;
 import io.stretchc.nats.LoginFault;
-import io.stretchc.nats.Logins;
+import io.stretchc.nats.TlsFiles;
 import java.io.File;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logins that a topology names itself: its users with a context whose password, key or credentials file is available.
+ * The logins of a topology's own users whose password, key or credentials file is available. Users with a context come
+ * first. A user without one qualifies if its password is in an environment variable and its permissions allow API
+ * requests.
  *
- * @param wanting the missing parts of logins, by account, as instructions
+ * @param wanting receives instructions for the credentials that are missing, by account
  */
 record TopologyLogins(ClusterModel cluster, Map<String, String> environment, SortedMap<String, String> wanting) {
-    /** The logins, if there is one to the system account. */
-    Optional<Logins> find() throws LoginFault {
-        Login system = null;
-        var accounts = new TreeMap<String, Login>();
+    private static final ContextSpec NO_CONTEXT = new ContextSpec("topology", null, null, null, null, null, null);
+
+    /** The login of a system user that declares a context. */
+    Optional<Login> systemContext() throws LoginFault {
+        AccountSpec system = systemAccount();
+        return system == null ? Optional.empty() : firstAvailable(system, usersWithContext(system));
+    }
+
+    /** The login of a system user that declares no context. */
+    Optional<Login> systemUser() throws LoginFault {
+        AccountSpec system = systemAccount();
+        return system == null ? Optional.empty() : firstAvailable(system, usersWithoutContext(system));
+    }
+
+    /** The logins of the other accounts, at the servers of the system login. */
+    SortedMap<String, Login> accounts(Login system) throws LoginFault {
+        var logins = new TreeMap<String, Login>();
         for (AccountSpec account : cluster.access().accounts()) {
-            Login login = login(account);
-            if (login != null && account.system()) {
-                system = login;
-            } else if (login != null) {
-                accounts.put(account.name().text(), login);
+            if (!account.system()) {
+                login(account)
+                        .ifPresent(login -> logins.put(
+                                account.name().text(),
+                                login.at(system.urls()).with(inherit(login.tls(), system.tls()))));
             }
         }
-        return system == null
-                ? Optional.empty()
-                : Optional.of(new Logins(system, accounts, "the contexts of the topology"));
+        return logins;
     }
 
-    private @Nullable Login login(AccountSpec account) throws LoginFault {
-        if (account.global() && account.users().isEmpty()) {
-            return new Login(cluster.urls(), (String) null, null); // where clients without credentials are
+    /** The users of an account that stretchc can connect as, in order of preference. */
+    static List<UserSpec> candidates(AccountSpec account) {
+        return Stream.concat(usersWithContext(account).stream(), usersWithoutContext(account).stream())
+                .toList();
+    }
+
+    private static List<UserSpec> usersWithContext(AccountSpec account) {
+        return account.users().stream().filter(user -> user.context() != null).toList();
+    }
+
+    private static List<UserSpec> usersWithoutContext(AccountSpec account) {
+        return account.users().stream()
+                .filter(user -> user.context() == null && user.passwordVariable() != null)
+                .filter(user -> mayUseApi(account, user))
+                .toList();
+    }
+
+    private static boolean mayUseApi(AccountSpec account, UserSpec user) {
+        Permissions permissions = user.permissions() == null ? account.defaultPermissions() : user.permissions();
+        String api = account.system() ? "$SYS.REQ." : "$JS.API.";
+        return permissions == null
+                || (allows(permissions.publish(), api) && allows(permissions.subscribe(), "_INBOX."));
+    }
+
+    /** Returns whether all subjects that start with the prefix are allowed. */
+    private static boolean allows(AllowDeny rule, String prefix) {
+        Predicate<String> coversAll =
+                subject -> subject.endsWith(">") && prefix.startsWith(subject.substring(0, subject.length() - 1));
+        return (rule.allow().isEmpty() || rule.allow().stream().anyMatch(coversAll))
+                && rule.deny().stream().noneMatch(coversAll.or(subject -> subject.startsWith(prefix)));
+    }
+
+    private @Nullable AccountSpec systemAccount() {
+        return cluster.access().accounts().stream()
+                .filter(AccountSpec::system)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Optional<Login> login(AccountSpec account) throws LoginFault {
+        Optional<Login> login = firstAvailable(account, candidates(account));
+        if (login.isEmpty() && acceptsAnonymous(cluster, account)) {
+            return Optional.of(new Login(cluster.urls(), (String) null, null));
         }
-        for (UserSpec user : account.users()) {
-            ContextSpec context = user.context();
-            if (context != null && here(user, context, account.name().text())) {
-                return new Contexts(environment)
-                        .of(context.name(), ContextWriter.text(cluster, account, user, context));
+        return login;
+    }
+
+    /** Returns whether clients without credentials end up in this account, and may use its JetStream API. */
+    static boolean acceptsAnonymous(ClusterModel cluster, AccountSpec account) {
+        UserSpec user = cluster.access().userWithoutCredentials();
+        if (user == null || !account.users().contains(user)) {
+            return account.global() && account.users().isEmpty();
+        }
+        return mayUseApi(account, user);
+    }
+
+    private Optional<Login> firstAvailable(AccountSpec account, List<UserSpec> users) throws LoginFault {
+        for (UserSpec user : users) {
+            ContextSpec context = Objects.requireNonNullElse(user.context(), NO_CONTEXT);
+            if (isAvailable(user, context, account.name().text())) {
+                String text = ContextWriter.text(cluster, account, user, context);
+                return Optional.of(new Contexts(environment).of(context.name(), text));
             }
         }
-        return null;
+        return Optional.empty();
     }
 
-    /** Returns whether what proves a user's identity is on this machine. */
-    private boolean here(UserSpec user, ContextSpec context, String account) {
+    /**
+     * Completes the TLS settings of an account's login from those of the system login. With {@code verify_and_map}, the
+     * client certificate selects the user, so it is not shared.
+     */
+    private TlsFiles inherit(TlsFiles own, TlsFiles system) {
+        TlsBlock server = cluster.tls().of("client");
+        boolean sharesCertificate = own.cert() == null && server != null && !server.verifyAndMap();
+        TlsFiles certificate = sharesCertificate ? system : own;
+        return new TlsFiles(
+                own.ca() == null ? system.ca() : own.ca(),
+                certificate.cert(),
+                certificate.key(),
+                system.name(),
+                own.first() || system.first());
+    }
+
+    /** Returns whether the user's credentials are on this machine, and notes what is missing otherwise. */
+    private boolean isAvailable(UserSpec user, ContextSpec context, String account) {
         String file = context.credsFile() == null ? context.nkeyFile() : context.credsFile();
         String variable = user.passwordVariable();
         String missing;

@@ -79,6 +79,65 @@ final class ConnectionTest {
                 .isEmpty();
     }
 
+    private static final String WITHOUT_CONTEXTS = """
+            format: 1
+            cluster: { name: SHOP, server_version: 2.12.15 }
+            sites: [{ name: a, servers: [{ name: a1, host: a1.example }] }]
+            accounts:
+              - { name: SYS, system: true, users: [{ user: admin, password: { env: ADMIN } }] }
+              - name: APP
+                users:
+                  - { user: reader, password: { env: READER }, permissions: { publish: { allow: ["orders.>"] } } }
+                  - { user: app, password: { env: APP }, permissions: { publish: { deny: ["secret.>"] } } }
+            """;
+
+    private Logins loginsWithoutContexts(Map<String, String> variables) throws Exception {
+        var environment = new TreeMap<>(variables);
+        environment.put("HOME", home.toString());
+        return new LoginSearch(Connection.NONE, environment, Topologies.resolve(WITHOUT_CONTEXTS))
+                .find(Optional.empty());
+    }
+
+    @Test
+    void usersWithoutAContextAreUsedIfTheirPermissionsAllowApiRequests() throws Exception {
+        Logins logins = loginsWithoutContexts(Map.of("ADMIN", "a", "READER", "r", "APP", "p"));
+
+        assertThat(logins.system().credentials()).isEqualTo(new Credentials.UserPassword("admin", "a"));
+        assertThat(logins.accounts().values())
+                .extracting(Login::credentials)
+                .containsExactly(new Credentials.UserPassword("app", "p"));
+    }
+
+    @Test
+    void accountsUseTheAddressAndAuthorityOfASystemUserFromTheEnvironment() throws Exception {
+        Logins logins = loginsWithoutContexts(Map.of(
+                "NATS_URL",
+                "tls://lb.example",
+                "NATS_USER",
+                "ops",
+                "NATS_PASSWORD",
+                "o",
+                "NATS_CA",
+                "ca.pem",
+                "APP",
+                "p"));
+
+        assertThat(logins.accounts().values()).singleElement().satisfies(app -> {
+            assertThat(app.urls()).containsExactly("tls://lb.example");
+            assertThat(app.tls().ca()).isEqualTo("ca.pem");
+        });
+    }
+
+    @Test
+    void theSelectedContextTakesPrecedenceOverASystemUserWithoutAContext() throws Exception {
+        Files.createDirectories(home.resolve(".config/nats/context"));
+        Files.writeString(home.resolve(".config/nats/context/ops.json"), "{\"user\":\"ops\",\"password\":\"o\"}");
+        Files.writeString(home.resolve(".config/nats/context.txt"), "ops");
+
+        assertThat(loginsWithoutContexts(Map.of("ADMIN", "a")).system().credentials())
+                .isEqualTo(new Credentials.UserPassword("ops", "o"));
+    }
+
     @Test
     void aTokenOrJwtIsReadFromItsVariable() throws Exception {
         assertThat(login("NATS_TOKEN", "t").credentials()).isEqualTo(new Credentials.Token("t"));
