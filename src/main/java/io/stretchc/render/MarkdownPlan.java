@@ -13,6 +13,9 @@ public final class MarkdownPlan {
 
     /** The plan as GitHub-flavoured Markdown. */
     public static String render(PlanView view) {
+        if (view.plan().isEmpty()) {
+            return Markdown.sentence(EmptyPlanText.of(view.plan())) + "\n";
+        }
         String command = view.file().isEmpty() ? "" : "    " + view.command() + "\n\n";
         return render(view, command, " " + PlanTime.text(view.plan()), ", `" + view.id() + "`");
     }

@@ -27,6 +27,9 @@ public record TextPlan(Screen screen, TextLines text) {
 
     private String render(PlanView view, boolean brief) {
         Plan plan = view.plan();
+        if (plan.isEmpty()) {
+            return screen.lines(screen.paragraph("", "", Quote.shown(EmptyPlanText.of(plan))));
+        }
         text.add(Quote.shown(plan.scenario().title()) + "\n\n");
         var facts = screen.table()
                 .add("plan", screen.columns() == 0 ? view.id() : Plan.shortId(view.id()))

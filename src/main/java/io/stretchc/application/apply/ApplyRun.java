@@ -11,6 +11,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LostServers;
+import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.backups.store.BackupFault;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.observe.Observer;
@@ -43,7 +44,6 @@ import io.stretchc.recovery.run.Staleness;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.render.BackupView;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,7 +52,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
@@ -84,6 +83,11 @@ public final class ApplyRun {
 
     public ExitCode run() throws QueryFault, LoginFault, RecorderFault {
         try {
+            if (plan.isEmpty()) {
+                new Approval(console, options, plan, id, new Progress(), by).checkId();
+                console.say("Nothing to do: this plan has no steps, so the cluster was not contacted.");
+                return ExitCode.OK;
+            }
             try (var journal = JournalFile.open(options, id, console.err())) {
                 boolean begun = journal.progress.anyCalled();
                 var source = new PlanTopology(console, options, plan, begun);
@@ -407,26 +411,26 @@ public final class ApplyRun {
 
     /** The accounts in which the steps that are left work. */
     private SortedSet<String> accounts(Progress progress) {
-        var wanted = new TreeSet<String>();
-        for (Step step : plan.steps()) {
-            StreamId stream = step.action().stream();
-            if (stream != null && !step.action().is(WAITS) && !progress.done(step.id())) {
-                wanted.add(stream.account());
-            }
-        }
-        return wanted;
+        return RequiredCredentials.accounts(
+                plan.steps().stream().filter(step -> !progress.done(step.id())).toList());
     }
 
     /** Tries the logins. One that is refused may be to an account that the plan has yet to bring to a server. */
     private static void reach(ApplyCluster cluster, SortedSet<String> accounts, ClusterSnapshot seen)
             throws ApplyFailure, QueryFault {
+        LiveAccounts live = cluster.accounts();
+        List<String> missing = accounts.stream()
+                .filter(account -> !live.reaches(account))
+                .map(live::missing)
+                .toList();
+        if (!missing.isEmpty()) {
+            throw ApplyFailure.refused(
+                    "No changes were made: the plan changes streams of accounts whose credentials are missing.%s",
+                    missing.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
+        }
         for (String account : accounts) {
             try {
-                if (cluster.account(account).isEmpty()) {
-                    throw ApplyFailure.refused(
-                            "%s Steps of the plan work in it.",
-                            cluster.accounts().missing(account));
-                }
+                cluster.account(account);
             } catch (QueryFault e) {
                 if (seen.members().stream().noneMatch(s -> Observer.lacks(s, account))) {
                     throw e;

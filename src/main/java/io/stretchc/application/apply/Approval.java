@@ -20,13 +20,18 @@ import java.util.TreeMap;
 record Approval(Console console, ApplyOptions options, Plan plan, String id, Progress progress, String by) {
     private static final int SHORTEST_ID = 12;
 
-    /** Returns what is wrong with the options, before anything is sent to the cluster. */
-    void early(Driver driver) throws ApplyFailure {
+    /** Refuses an approval that names another plan. */
+    void checkId() throws ApplyFailure {
         if (options.approve() != null && !matches(options.approve())) {
             throw ApplyFailure.refused("""
                     The approval names the id `%s`, but the id of this plan is %s. Read the plan with `stretchc show`,
                     then approve its id with at least its first %s digits.""", options.approve(), id, SHORTEST_ID);
         }
+    }
+
+    /** Returns what is wrong with the options, before anything is sent to the cluster. */
+    void early(Driver driver) throws ApplyFailure {
+        checkId();
         for (SiteName site : options.attested()) {
             if (!plan.attested().isEmpty() && !plan.attested().contains(site)) {
                 throw ApplyFailure.refused("""

@@ -21,6 +21,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -57,7 +58,7 @@ public final class JournalFile implements AutoCloseable {
     }
 
     /**
-     * Sets aside the journal of a plan that was applied to its end, since a new plan is written to its file. The new one
+     * Sets aside a plan that was applied to its end, and its journal, since a new plan is written to its file. The new one
      * may have the same id: the second loss of a site looks like the first.
      */
     public static void renew(String plan, PrintWriter notes) throws IOException {
@@ -65,6 +66,11 @@ public final class JournalFile implements AutoCloseable {
         Optional<Progress> applied = earlier(path).filter(p -> p.finished().isPresent());
         if (applied.isPresent()) {
             setAside(path, name(plan), applied.get(), notes);
+            if (Files.isRegularFile(Path.of(plan))) {
+                String kept = plan + "." + suffix(applied.get());
+                Files.copy(Path.of(plan), Path.of(kept), StandardCopyOption.REPLACE_EXISTING);
+                notes.println("The plan that was applied from this file is kept as `" + Quote.sentence(kept) + "`.");
+            }
         }
     }
 
@@ -161,13 +167,17 @@ public final class JournalFile implements AutoCloseable {
 
     /** Renames the journal of a plan that no apply is carrying out. */
     private static void setAside(Path path, String name, Progress progress, PrintWriter notes) throws IOException {
-        String aside = name + "."
-                + progress.opened().map(o -> PlanFile.dated(o.at(), o.plan())).orElseThrow();
+        String aside = name + "." + suffix(progress);
         AtomicFile.replace(path, Path.of(aside));
         if (progress.finished().isEmpty()) {
             notes.println("An earlier plan with this file name was not applied to its end. Its journal is now `"
                     + Quote.sentence(aside) + "`.");
         }
+    }
+
+    /** The end of the name of a file that is set aside: when its plan was applied, and the plan's id. */
+    private static String suffix(Progress progress) {
+        return progress.opened().map(o -> PlanFile.dated(o.at(), o.plan())).orElseThrow();
     }
 
     private static JournalCodec.Reading read(Path path) throws IOException {

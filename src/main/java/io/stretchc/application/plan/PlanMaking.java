@@ -8,6 +8,7 @@ import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LostServers;
 import io.stretchc.application.session.PlanFile;
+import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.backups.store.BackupFault;
 import io.stretchc.cluster.codec.SnapshotCodec;
@@ -177,6 +178,7 @@ public final class PlanMaking {
                 }
             }
             return say(
+                    topology,
                     (purpose instanceof DueChoice && result instanceof PlanResult.NothingToDo)
                                     || (purpose instanceof Convergence change
                                             && change.targets().isEmpty())
@@ -228,9 +230,15 @@ public final class PlanMaking {
         }
     }
 
-    private ExitCode say(PlanResult result, PlanInput input) throws IOException {
+    private ExitCode say(LiveTopology topology, PlanResult result, PlanInput input) throws IOException {
         if (result instanceof PlanResult.NothingToDo nothing) {
             console.say("Nothing to do: " + nothing.why());
+            if (options.output() != null && !options.applied()) {
+                Plan empty = Plan.empty(input, nothing.why());
+                try (PlanSpool text = spool(empty)) {
+                    write(text);
+                }
+            }
             return ExitCode.OK;
         }
         if (result instanceof PlanResult.Refused refused) {
@@ -245,7 +253,7 @@ public final class PlanMaking {
         }
         Plan plan = ((PlanResult.Planned) result).plan();
         Path file = output();
-        try (PlanSpool text = new PlanSpool(plan, file == null ? null : AtomicFile.beside(file))) {
+        try (PlanSpool text = spool(plan)) {
             console.waits("the plan is proved");
             ExitCode proved = proof.judge(plan, input.about(plan.scenario().site()));
             if (proved != ExitCode.OK) {
@@ -257,18 +265,15 @@ public final class PlanMaking {
                         + " with `-o " + KEPT + "`.");
                 return options.detailed() ? ExitCode.DIFFERENT : ExitCode.OK;
             }
-            if (file == null) {
-                text.copyTo(console.out());
-            } else {
-                JournalFile.renew(file.toString(), console.err());
-                text.moveTo(file);
-                written = true;
-            }
+            write(text);
             if (options.applied()) {
                 console.print(TextPlan.summary(new PlanView(plan, text.id(), ""), console.screen()));
                 return ExitCode.DIFFERENT;
             }
             console.say("plan with " + plan.steps().size() + " steps, " + Plan.shortId(text.id()));
+        }
+        if (topology.lab().isEmpty()) {
+            console.say(RequiredCredentials.of(plan, topology.topology().backbone()));
         }
         if (file != null) {
             console.say("Read it with: stretchc show " + Quote.plain(String.valueOf(options.output())));
@@ -278,6 +283,22 @@ public final class PlanMaking {
             }
         }
         return options.detailed() ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    private PlanSpool spool(Plan plan) throws IOException {
+        Path file = output();
+        return new PlanSpool(plan, file == null ? null : AtomicFile.beside(file));
+    }
+
+    private void write(PlanSpool text) throws IOException {
+        Path file = output();
+        if (file == null) {
+            text.copyTo(console.out());
+        } else {
+            JournalFile.renew(file.toString(), console.err());
+            text.moveTo(file);
+            written = true;
+        }
     }
 
     /** The file that the plan is written to; empty for standard output. */

@@ -7,6 +7,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.release.KnownReleases;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +35,28 @@ public record Plan(
         @Key(optional = true) List<ConsumerLoss> consumers,
         @Nullable StepId pointOfNoReturn,
         @Key(mayBeEmpty = true) List<String> warnings,
-        List<Step> steps) {
+        @Key(mayBeEmpty = true) List<Step> steps) {
     private static final int SHORT_ID = 12;
+
+    /**
+     * The plan for a cluster that needs no change. Pipelines handle it like any other plan.
+     *
+     * @param reason what was checked, in sentences
+     */
+    public static Plan empty(PlanInput input, String reason) {
+        return new Plan(
+                new Scenario.Converge(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
+                input.topology().backbone().name(),
+                input.snapshot().release().orElseGet(KnownReleases::newest),
+                input.source(),
+                input.fingerprint(),
+                new Strategy(null, reason),
+                List.of(),
+                List.of(),
+                null,
+                List.of(),
+                List.of());
+    }
 
     /** The first digits of a plan's id, with which a person names it. */
     public static String shortId(String id) {
@@ -46,6 +67,11 @@ public record Plan(
     /** Returns whether this step is the point of no return. */
     public boolean turnsAt(Step step) {
         return pointOfNoReturn != null && step.id().text().equals(pointOfNoReturn.text());
+    }
+
+    /** Returns whether the plan has no steps. */
+    public boolean isEmpty() {
+        return steps.isEmpty();
     }
 
     /** The steps that cannot be undone. */

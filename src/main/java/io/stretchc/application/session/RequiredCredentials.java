@@ -1,0 +1,80 @@
+package io.stretchc.application.session;
+
+import static io.stretchc.recovery.steps.Trait.WAITS;
+
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.language.diag.Quote;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.ContextSpec;
+import io.stretchc.language.topology.UserSpec;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The credentials that {@code apply} needs for a plan. A pipeline often plans with fewer than that. */
+public final class RequiredCredentials {
+    private static final String SYSTEM_OPTIONS = "--context, --creds, --nkey, or --user with --password-env";
+
+    private RequiredCredentials() {}
+
+    /** The accounts in which these steps change streams. */
+    public static SortedSet<String> accounts(List<Step> steps) {
+        var accounts = new TreeSet<String>();
+        for (Step step : steps) {
+            StreamId stream = step.action().stream();
+            if (stream != null && !step.action().is(WAITS)) {
+                accounts.add(stream.account());
+            }
+        }
+        return accounts;
+    }
+
+    /** Lists each account with the source of its credentials. The text contains no secret. */
+    public static String of(Plan plan, ClusterModel cluster) {
+        var text = new StringBuilder("`apply` needs credentials for these accounts:\n  system account: ");
+        text.append(
+                cluster.access().system().flatMap(name -> source(cluster, name)).orElse(SYSTEM_OPTIONS));
+        for (String account : accounts(plan.steps())) {
+            String name = Quote.plain(account);
+            text.append("\n  ")
+                    .append(name)
+                    .append(": ")
+                    .append(source(cluster, account).orElse("--account-context " + name + "=NAME"));
+        }
+        return text.toString();
+    }
+
+    private static Optional<String> source(ClusterModel cluster, String accountName) {
+        AccountSpec account = cluster.access().accounts().stream()
+                .filter(declared -> declared.name().text().equals(accountName))
+                .findFirst()
+                .orElse(null);
+        if (account == null) {
+            return Optional.empty();
+        }
+        if (TopologyLogins.acceptsAnonymous(cluster, account)) {
+            return Optional.of("none, it accepts clients without credentials");
+        }
+        return TopologyLogins.candidates(account).stream()
+                .flatMap(user -> source(user).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> source(UserSpec user) {
+        Optional<String> keyFile = Stream.ofNullable(user.context())
+                .flatMap(RequiredCredentials::keyFiles)
+                .map(file -> "the file " + Quote.of(file))
+                .findFirst();
+        return keyFile.or(() ->
+                Optional.ofNullable(user.passwordVariable()).map(variable -> "the variable " + Quote.of(variable)));
+    }
+
+    private static Stream<String> keyFiles(ContextSpec context) {
+        return Stream.concat(Stream.ofNullable(context.credsFile()), Stream.ofNullable(context.nkeyFile()));
+    }
+}
