@@ -43,6 +43,11 @@ class InterruptionTest {
                         .map(v -> Arguments.of(w, v)));
     }
 
+    /** The plans on one version each with arbiters, stand-ins and a rescue. */
+    static Stream<Arguments> plansOfEachTechnique() {
+        return plans().filter(plan -> List.of("2.10.27", "2.12.15", "2.15.3").contains((String) plan.get()[1]));
+    }
+
     @ParameterizedTest
     @MethodSource("plans")
     void cutOffAnywhereItComesToTheSameEnd(String word, String version) throws Exception {
@@ -53,6 +58,46 @@ class InterruptionTest {
         for (int i = 0; i < points.size(); i++) {
             cutAndEnded(whole, List.of(points.get(i)), LATER.get(i % LATER.size()));
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("plansOfEachTechnique")
+    void aPlanResumesFromTheObservedStateWhenItsJournalIsLost(String word, String version) throws Exception {
+        var whole = SimulatedRun.of(word, version);
+        whole.toTheEnd();
+
+        for (int point : whole.cluster().differentPoints()) {
+            var run = new SimulatedRun(whole.scenario());
+            run.cutAt(point);
+            boolean midRestore = run.isSendingBackup();
+            run.loseJournal();
+
+            if (midRestore) {
+                assertEndsOrKeepsPartialStream(run);
+            } else if (run.hasWorkLeft()) {
+                assertSameEnd(whole, run, "journal lost at " + point + ", reconstructed as " + run.cluster().journal);
+            }
+        }
+    }
+
+    /** Only the journal proves that the messages of a partly restored stream came from the backup, and may be deleted. */
+    private static void assertEndsOrKeepsPartialStream(SimulatedRun run) throws Exception {
+        try {
+            run.toTheEnd();
+        } catch (ApplyFailure e) {
+            assertThat(e.kind()).isEqualTo(ApplyFailure.Kind.STOPPED);
+        }
+        assertThat(run.cluster().harm()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("plans")
+    void noProgressIsObservedBeforeTheFirstRun(String word, String version) throws Exception {
+        var run = SimulatedRun.of(word, version);
+
+        run.loseJournal();
+
+        assertThat(run.cluster().journal).isEmpty();
     }
 
     @ParameterizedTest

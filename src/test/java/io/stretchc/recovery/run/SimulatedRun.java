@@ -1,5 +1,9 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.cluster.observe.QueryFault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -60,6 +64,27 @@ final class SimulatedRun {
         } catch (SimulatedCluster.Cut e) {
             return; // as it should be
         }
+    }
+
+    /** Replaces the journal by what a fresh runner reconstructs from the cluster. */
+    void loseJournal() throws QueryFault {
+        cluster.cutAt(Integer.MAX_VALUE);
+        cluster.journal.clear();
+        cluster.journal.addAll(
+                ObservedProgress.entries(scenario.plan(), scenario.topology().backbone(), cluster.look(), cluster.now()));
+    }
+
+    /** Returns whether the journal shows a backup that is being restored. */
+    boolean isSendingBackup() {
+        Progress progress = Progress.of(cluster.journal);
+        return scenario.plan().steps().stream().anyMatch(step -> progress.sending(step.id()) && !progress.done(step.id()));
+    }
+
+    /** Returns whether {@code apply} would start the engine: the plan has begun, or planning again finds work. */
+    boolean hasWorkLeft() throws QueryFault {
+        var input = new PlanInput(scenario.topology(), scenario.plan().topology(), cluster.look(), "", null);
+        return !cluster.journal.isEmpty()
+                || !(Planner.plan(input, scenario.plan().scenario()) instanceof PlanResult.NothingToDo);
     }
 
     /** Applies the plan with the journal of all runs before, to its end. */

@@ -1,0 +1,205 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.Attendance;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.StepEffect.ServerSubject;
+import io.stretchc.recovery.run.StepEffect.Subject;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.Trait;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Reconstructs how far a plan was applied when its journal is gone, as on a fresh pipeline runner.
+ *
+ * <ol>
+ *   <li>Find the evidence: visible {@link StepEffect effects} that did not exist when the plan was created.
+ *   <li>Find the earliest position in the plan that includes all evidence, and at which the last effect on every server
+ *       and stream is visible. The steps before it are done.
+ *   <li>If the next change restarts a server and that server is down, the run was killed during the restart.
+ * </ol>
+ *
+ * <p>If no position fits, somebody else changed the cluster, and nothing is reconstructed. The step at the position is
+ * recorded as called but not done, so that the engine still waits for its postconditions.
+ */
+public final class ObservedProgress {
+    private static final String DETAIL = "observed in the cluster; the journal of that run is missing";
+
+    private final ClusterSnapshot seen;
+    private final List<ParallelGroup> groups;
+    private final Map<StepId, StepEffect> effects = new HashMap<>();
+    private final Set<StepId> visible = new HashSet<>();
+    private final Set<StepId> evidence = new HashSet<>();
+
+    /** The steps that an earlier run finished, and those that it had only begun. */
+    private record Position(List<Step> done, List<Step> begun) {}
+
+    private ObservedProgress(Plan plan, ClusterModel cluster, ClusterSnapshot seen) {
+        this.seen = seen;
+        this.groups = ParallelGroup.of(plan.steps());
+        var servers = new Attendance(cluster, seen);
+        List<ServerName> ranBefore = plan.steps().stream()
+                .filter(step -> step.action().is(Trait.COUNTS_SERVERS))
+                .flatMap(step -> step.after().stream())
+                .flatMap(condition -> condition.answering().stream())
+                .toList();
+        var earlier = new HashMap<Subject, List<StepEffect>>();
+        for (Step step : plan.steps()) {
+            StepEffect.of(step).ifPresent(effect -> {
+                List<StepEffect> before = earlier.computeIfAbsent(effect.subject(), key -> new ArrayList<>());
+                effects.put(step.id(), effect);
+                if (effect.isVisible(seen, servers)) {
+                    visible.add(step.id());
+                    if (isNew(effect, before, ranBefore)) {
+                        evidence.add(step.id());
+                    }
+                }
+                before.add(effect);
+            });
+        }
+    }
+
+    /** The journal entries that stand for the lost ones; empty if the cluster shows no earlier run of the plan. */
+    public static List<Entry> entries(Plan plan, ClusterModel cluster, ClusterSnapshot seen, Instant now) {
+        var progress = new ObservedProgress(plan, cluster, seen);
+        return progress.interruptedRestart()
+                .or(progress::earliestPosition)
+                .map(position -> progress.entries(position, now))
+                .orElse(List.of());
+    }
+
+    /** Returns whether an effect cannot have been visible before the plan. A later step may restore an original value. */
+    private static boolean isNew(StepEffect effect, List<StepEffect> earlier, List<ServerName> ranBefore) {
+        Action action = effect.step().action();
+        if (action.starts() != null) {
+            boolean replacesStandIn = earlier.stream().anyMatch(StepEffect::isAboutStandIn);
+            return replacesStandIn || (earlier.isEmpty() && !ranBefore.contains(action.starts()));
+        }
+        return earlier.isEmpty() || action.restarts() != null || action.is(Trait.CONFIGURES);
+    }
+
+    private Optional<Position> interruptedRestart() {
+        for (int group = lastGroupWithEvidence() + 1; group < groups.size(); group++) {
+            Step step = groups.get(group).chains().get(0).get(0);
+            ServerName server = step.action().restarts();
+            if (server != null && seen.server(server).isEmpty()) {
+                Map<Subject, StepEffect> expected = lastEffects(stepsBefore(group));
+                expected.remove(new ServerSubject(server.peerId()));
+                return areVisible(expected)
+                        ? Optional.of(new Position(stepsBefore(group), List.of(step)))
+                        : Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Position> earliestPosition() {
+        if (evidence.isEmpty()) {
+            return Optional.empty();
+        }
+        for (int group = lastGroupWithEvidence(); group < groups.size(); group++) {
+            var done = new ArrayList<>(stepsBefore(group));
+            var begun = new ArrayList<Step>();
+            Map<Subject, StepEffect> expected = lastEffects(done);
+            for (List<Step> chain : groups.get(group).chains()) {
+                List<Step> applied = appliedPart(chain, expected);
+                expected.putAll(lastEffects(applied));
+                if (!applied.isEmpty()) {
+                    done.addAll(applied.subList(0, applied.size() - 1));
+                    begun.add(applied.get(applied.size() - 1));
+                }
+            }
+            if (areVisible(expected)) {
+                begun.addAll(recreationsUnderWay(group, done, begun));
+                return Optional.of(new Position(done, begun));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * The next steps, if they delete and create streams. A stream that was just created is not listed at once, and the
+     * engine waits for it only if the step counts as called.
+     */
+    private List<Step> recreationsUnderWay(int group, List<Step> done, List<Step> begun) {
+        Stream<ParallelGroup> next = groups.stream()
+                .skip(group + 1L)
+                .filter(later -> steps(later).anyMatch(step -> effects.containsKey(step.id())))
+                .limit(1);
+        return Stream.concat(Stream.of(groups.get(group)), next)
+                .flatMap(ObservedProgress::steps)
+                .filter(step -> step.action().is(Trait.MAKES_ANEW) && !done.contains(step) && !begun.contains(step))
+                .toList();
+    }
+
+    /** The shortest beginning of a chain that includes its evidence and explains the state of its subjects. */
+    private List<Step> appliedPart(List<Step> chain, Map<Subject, StepEffect> beforeChain) {
+        int length = chain.size();
+        while (length > 0 && !evidence.contains(chain.get(length - 1).id())) {
+            length--;
+        }
+        for (; length < chain.size(); length++) {
+            Map<Subject, StepEffect> expected = lastEffects(chain.subList(0, length));
+            lastEffects(chain).keySet().stream()
+                    .filter(beforeChain::containsKey)
+                    .forEach(subject -> expected.putIfAbsent(subject, beforeChain.get(subject)));
+            if (areVisible(expected)) {
+                break;
+            }
+        }
+        return chain.subList(0, length);
+    }
+
+    private int lastGroupWithEvidence() {
+        int group = groups.size() - 1;
+        while (group >= 0 && steps(groups.get(group)).noneMatch(step -> evidence.contains(step.id()))) {
+            group--;
+        }
+        return group;
+    }
+
+    private List<Step> stepsBefore(int group) {
+        return groups.subList(0, group).stream().flatMap(ObservedProgress::steps).toList();
+    }
+
+    private static Stream<Step> steps(ParallelGroup group) {
+        return group.chains().stream().flatMap(List::stream);
+    }
+
+    private Map<Subject, StepEffect> lastEffects(List<Step> steps) {
+        var last = new HashMap<Subject, StepEffect>();
+        steps.stream()
+                .flatMap(step -> Stream.ofNullable(effects.get(step.id())))
+                .forEach(effect -> last.put(effect.subject(), effect));
+        return last;
+    }
+
+    private boolean areVisible(Map<Subject, StepEffect> expected) {
+        return expected.values().stream().allMatch(effect -> visible.contains(effect.step().id()));
+    }
+
+    /** The cluster does not show whether stores were copied, so that step is repeated. */
+    private List<Entry> entries(Position position, Instant now) {
+        var entries = new ArrayList<Entry>();
+        Stream.concat(position.done().stream(), position.begun().stream())
+                .filter(step -> effects.containsKey(step.id()) && !step.action().is(Trait.WAITS))
+                .forEach(step -> entries.add(new Entry.Call(now, step.id(), DETAIL)));
+        position.done().stream()
+                .filter(step -> step.action().copies().isEmpty())
+                .forEach(step -> entries.add(new Entry.Done(now, step.id(), 0, Entry.How.HELD)));
+        return entries;
+    }
+}

@@ -1,0 +1,87 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.Attendance;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.MetaCondition.MajorityWithout;
+import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
+import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
+import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The lasting change that a step makes to one server or stream. It stays observable until a later step of the same plan
+ * overwrites it. Health and leadership are no effects: they change by themselves.
+ *
+ * @param subject what the step changes; a later effect with the same subject overwrites this one
+ * @param conditions the postconditions that describe the change
+ */
+record StepEffect(Step step, Subject subject, List<Condition> conditions) {
+    /** What a step changes. */
+    sealed interface Subject {}
+
+    /** The process, configuration and membership of a server. */
+    record ServerSubject(String peerId) implements Subject {}
+
+    /** The part of a stream that one kind of action changes, such as its placement. */
+    record StreamSubject(StreamId stream, Class<? extends Action> kind) implements Subject {}
+
+    /** The effect of a step; empty if it has none. A wait has one if it waits for a replica to leave a server. */
+    static Optional<StepEffect> of(Step step) {
+        Action action = step.action();
+        if (action.is(Trait.MOVES_LEADER)) {
+            return Optional.empty();
+        }
+        List<Condition> conditions =
+                step.after().stream().filter(condition -> !isAboutHealth(condition)).toList();
+        StreamId stream = action.stream();
+        if (stream != null) {
+            return conditions.isEmpty() && !action.is(Trait.CREATES)
+                    ? Optional.empty()
+                    : Optional.of(new StepEffect(step, new StreamSubject(stream, action.getClass()), conditions));
+        }
+        return Optional.ofNullable(action.leavesMetaGroup())
+                .map(Peer::id)
+                .or(() -> Optional.ofNullable(action.server()).map(ServerName::peerId))
+                .map(peerId -> new StepEffect(step, new ServerSubject(peerId), conditions));
+    }
+
+    private static boolean isAboutHealth(Condition condition) {
+        return condition instanceof MetaCurrent
+                || condition instanceof MajorityWithout
+                || condition instanceof StreamWhole
+                || condition instanceof StreamCurrent;
+    }
+
+    /** Returns whether the cluster shows this effect. */
+    boolean isVisible(ClusterSnapshot seen, Attendance servers) {
+        StreamId stream = step.action().stream();
+        if (stream != null && stream.in(seen).isEmpty()) {
+            return false;
+        }
+        ServerName started = step.action().starts();
+        if (started != null && runsAsStandIn(started, servers) != isAboutStandIn()) {
+            return false;
+        }
+        return conditions.stream().allMatch(condition -> condition.holds(seen));
+    }
+
+    /** Returns whether the step is about a stand-in, which has the same name as the server it stands in for. */
+    boolean isAboutStandIn() {
+        return step.action().role() == Role.STAND_IN;
+    }
+
+    private static boolean runsAsStandIn(ServerName name, Attendance servers) {
+        return servers.server(name)
+                .filter(server -> servers.has(server, model -> model.role() == Role.STAND_IN))
+                .isPresent();
+    }
+}
