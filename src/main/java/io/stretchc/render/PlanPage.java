@@ -25,7 +25,9 @@ record PlanPage(PlanView view, UnaryOperator<String> name, Function<String, ?> s
     Map<String, @Nullable Object> values() {
         Plan plan = view.plan();
         return fields(
-                "headline", name.apply(plan.isEmpty() ? "No changes" : plan.scenario().title()),
+                "headline",
+                        name.apply(
+                                plan.isEmpty() ? "No changes" : plan.scenario().title()),
                 "count", PlanWords.steps(plan),
                 "contexts", PlanWords.CONTEXTS,
                 "hint", sentence.apply(PlanWords.MORE),

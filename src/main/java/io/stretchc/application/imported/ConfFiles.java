@@ -1,6 +1,7 @@
 package io.stretchc.application.imported;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfFault;
 import io.stretchc.compiler.conf.ConfReader;
@@ -185,7 +186,8 @@ public final class ConfFiles {
                                     "there is no configuration of a nats-server here. `import` takes ConfigMaps and pods of"
                                             + " Kubernetes, values of the official Helm chart, and compose files.");
                 }
-                read.put(file, ServerConf.of(file, conf));
+                String digest = ConfigDigest.of(conf, reader).orElse(null);
+                read.put(file, ServerConf.of(file, conf).withDigest(digest));
                 if (named || ServerConf.runs(conf)) {
                     running.add(file);
                 }

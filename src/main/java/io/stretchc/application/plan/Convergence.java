@@ -44,6 +44,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,11 +61,46 @@ public record Convergence(Console console, @Nullable String from, List<String> t
     @Override
     public PlanResult of(LiveTopology topology, PlanInput input) {
         try {
-            return Planner.plan(input, scenario(topology, input.snapshot()));
+            return plan(topology, input);
         } catch (Obstacle e) {
             return new PlanResult.Refused(e.refusals);
         }
     }
+
+    private PlanResult plan(LiveTopology topology, PlanInput input) throws Obstacle {
+        ClusterSnapshot seen = input.snapshot();
+        ResolvedTopology after = topology.adopting(seen).topology();
+        var part = new Part(seen, after, restarts, new TreeSet<>(), new ArrayList<>());
+        for (String target : targets) {
+            part.add(target);
+        }
+        var baseline = new ServerBaseline(console, seen, after);
+        ServerChanges servers = serverChanges(topology, part, baseline);
+        Scenario.Converge scenario = part.scenario(servers.changes(), servers.retagged(), servers.leaving());
+        if (topology.lab().isPresent()) {
+            return Planner.plan(input, scenario); // a lab runs files of its own, and keeps the topology they came from
+        }
+        PlanResult result = Planner.plan(input, scenario.expecting(baseline.observed(scenario.reconfigured())));
+        Optional<String> unchecked = baseline.unchecked(servers.changes().stream()
+                .filter(change -> scenario.changes(change.name()))
+                .toList());
+        if (unchecked.isPresent() && result instanceof PlanResult.NothingToDo) {
+            return new PlanResult.NothingToDo("No difference from the topology was found. " + unchecked.get());
+        }
+        if (result instanceof PlanResult.Planned) {
+            unchecked.ifPresent(console::say);
+        }
+        return result;
+    }
+
+    /**
+     * What changes about servers.
+     *
+     * @param retagged servers that run with other tags than the topology gives them
+     * @param leaving servers that the topology no longer has
+     */
+    private record ServerChanges(
+            List<ServerChange> changes, List<ServerName> retagged, List<Scenario.Former> leaving) {}
 
     /** There can be no such plan. */
     private static final class Obstacle extends Exception {
@@ -76,14 +112,12 @@ public record Convergence(Console console, @Nullable String from, List<String> t
         }
     }
 
-    private Scenario scenario(LiveTopology topology, ClusterSnapshot seen) throws Obstacle {
-        ResolvedTopology after = topology.adopting(seen).topology();
+    private ServerChanges serverChanges(LiveTopology topology, Part part, ServerBaseline baseline) throws Obstacle {
+        ClusterSnapshot seen = part.seen();
+        ResolvedTopology after = part.after();
         TopologyComparison comparison = Comparisons.of(console);
-        String old = from != null ? from : kept(console, topology);
-        var part = new Part(seen, after, restarts, new TreeSet<>(), new ArrayList<>());
-        for (String target : targets) {
-            part.add(target);
-        }
+        String kept = kept(console, topology);
+        String old = kept != null ? kept : from;
         if (old == null) {
             List<ServerName> silent = silent(after, seen);
             if (!silent.isEmpty()) {
@@ -92,10 +126,10 @@ public record Convergence(Console console, @Nullable String from, List<String> t
                         + " up, do not apply this plan: `stretchc plan restore` brings them back.");
             }
             byPerson(console, part.of(undeclared(after, seen)), after);
-            return part.scenario(comparison.servers(seen, after), List.of(), List.of());
+            return new ServerChanges(comparison.servers(seen, after), List.of(), List.of());
         }
         if (ConfFiles.named(old)) {
-            return part.scenario(written(old, after, seen).servers(), retagged(seen, after), List.of());
+            return new ServerChanges(changesFromFiles(old, after, seen, baseline), retagged(seen, after), List.of());
         }
         ResolvedTopology before =
                 TopologyLoader.read(console, old, after.backbone().version());
@@ -121,19 +155,20 @@ public record Convergence(Console console, @Nullable String from, List<String> t
                     Do not start %s by hand. Bring %s back with `stretchc plan restore --site %s`, or remove %s from the
                     topology.""", givenUp, them, them, ShownWord.of(site.text()), them));
         }
-        return part.scenario(
-                comparison.servers(ran, after), retagged(seen, after), former(topology, ran.backbone(), seen));
+        List<ServerChange> changes = kept == null ? baseline.changesFrom(old, ran) : comparison.servers(ran, after);
+        return new ServerChanges(changes, retagged(seen, after), former(topology, ran.backbone(), seen));
     }
 
     /** The change from configurations that servers run with. */
-    private TopologyDiff written(String files, ResolvedTopology after, ClusterSnapshot seen) {
+    private List<ServerChange> changesFromFiles(
+            String files, ResolvedTopology after, ClusterSnapshot seen, ServerBaseline baseline) {
         try {
             List<ServerConf> running =
                     ConfFiles.read(List.of(files), after.backbone().name(), console);
             ReportedServers.unlike(running, seen).forEach(console::say);
             TopologyDiff change = Comparisons.of(console).of(running, after);
             change.faults().forEach(console::say);
-            return change;
+            return baseline.changesFrom(files, running, change.servers());
         } catch (ConfFault e) {
             throw new Ended(ExitCode.INVALID, e.getMessage());
         }
@@ -304,7 +339,7 @@ public record Convergence(Console console, @Nullable String from, List<String> t
             return names.stream().filter(this::changes).toList();
         }
 
-        Scenario scenario(List<ServerChange> all, List<ServerName> retagged, List<Scenario.Former> leaving)
+        Scenario.Converge scenario(List<ServerChange> all, List<ServerName> retagged, List<Scenario.Former> leaving)
                 throws Obstacle {
             List<ServerChange> changes =
                     all.stream().filter(c -> changes(c.name())).toList();

@@ -51,7 +51,7 @@ final class PlanProof {
         }
         return new PlanResult.Refused(proof.violations().stream()
                 .map(v -> new Refusal(
-                        Refusal.Reason.CHANGE,
+                        Refusal.Reason.UNPROVED,
                         "The plan to " + Quote.of(plan.scenario().title()) + " could not be carried out to its end: "
                                 + Quote.sentence(v.sentence()) + ".",
                         "First fix what this names, then plan again."))

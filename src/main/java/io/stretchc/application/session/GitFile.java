@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A file of a git revision, named {@code git:REV:path}; the path is that in the repository, whatever the directory. */
 public final class GitFile {
@@ -32,9 +33,16 @@ public final class GitFile {
         if (object.startsWith("-") || object.indexOf(':') < 1) {
             throw new IOException("it is not of the form " + Quote.of("git:REV:path"));
         }
+        return run(List.of("cat-file", "blob", object), limit);
+    }
+
+    /** Runs Git and returns its output, which is cut one byte after the limit. */
+    static byte[] run(List<String> arguments, int limit) throws IOException {
         Process git;
         try {
-            git = new ProcessBuilder(List.of("git", "cat-file", "blob", object)).start();
+            git = new ProcessBuilder(
+                            Stream.concat(Stream.of("git"), arguments.stream()).toList())
+                    .start();
         } catch (IOException e) {
             throw new IOException("`git` cannot be started", e);
         }

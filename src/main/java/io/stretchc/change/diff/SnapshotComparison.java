@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * reported; if only the digest differs, it is not known which setting does, and the server is to be restarted.
  */
 final class SnapshotComparison {
+    /** The name of the change that stands for a different digest. */
+    static final String DIGEST = "configuration";
+
     private final TopologyComparison tools;
     private final ClusterSnapshot seen;
     private final ResolvedTopology after;
@@ -134,7 +137,7 @@ final class SnapshotComparison {
                 settings.add(Judged.of(change, tools.reloads(), state.version()));
             } else {
                 settings.add(new Judged(
-                        SettingChange.changed("configuration", running, digest),
+                        SettingChange.changed(DIGEST, running, digest),
                         new ReloadTable.Verdict(false, "the snapshot does not say which setting differs")));
             }
         }
@@ -176,6 +179,11 @@ final class SnapshotComparison {
             known = known.with("jetstream", jetstream);
         }
         return ServerConf.reported(known);
+    }
+
+    /** Returns whether only the reported settings of a server were compared; to be asked after {@link #servers}. */
+    boolean isPartial(ServerName server) {
+        return partly.contains(server);
     }
 
     /** What the snapshot cannot tell; to be asked after {@link #servers}. */

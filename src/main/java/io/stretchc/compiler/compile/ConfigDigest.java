@@ -1,5 +1,6 @@
 package io.stretchc.compiler.compile;
 
+import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfFault;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.platform.hash.Sha256;
@@ -32,10 +33,16 @@ public final class ConfigDigest {
     public static Optional<String> of(String server, String accounts, UnaryOperator<@Nullable String> environment) {
         try {
             var reader = ConfReader.compiled(accounts, environment);
-            String json = JsonResult.line(reader.read("", server));
-            return reader.certain() ? Optional.of(Sha256.named(JsonText.inGo(json) + "\n")) : Optional.empty();
+            return of(reader.read("", server), reader);
         } catch (ConfFault e) {
             return Optional.empty();
         }
+    }
+
+    /** The digest of a configuration that this reader has read; empty unless a server reads exactly the same. */
+    public static Optional<String> of(ConfBlock configuration, ConfReader reader) {
+        return reader.certain()
+                ? Optional.of(Sha256.named(JsonText.inGo(JsonResult.line(configuration)) + "\n"))
+                : Optional.empty();
     }
 }

@@ -22,13 +22,15 @@ import org.jspecify.annotations.Nullable;
  * @param named whether the configuration says the name, or it was guessed from that of the file
  * @param meaning its settings in one form
  * @param release the release that runs it; null if that is not known
+ * @param digest the digest that a server reports when it runs this file; null if that is not known
  */
 public record ServerConf(
         String file,
         String name,
         boolean named,
         ConfBlock meaning,
-        @Nullable ServerVersion release) {
+        @Nullable ServerVersion release,
+        @Nullable String digest) {
     private static final List<String> RUNNING = List.of(
             "server_name", "listen", "port", "cluster", "jetstream", "leafnodes", "gateway", "http", "http_port");
 
@@ -36,12 +38,17 @@ public record ServerConf(
 
     /** A configuration whose release is not known. */
     public ServerConf(String file, String name, boolean named, ConfBlock meaning) {
-        this(file, name, named, meaning, null);
+        this(file, name, named, meaning, null, null);
     }
 
     /** The same configuration, run by this release. */
     public ServerConf on(@Nullable ServerVersion version) {
-        return new ServerConf(file, name, named, meaning, version);
+        return new ServerConf(file, name, named, meaning, version, digest);
+    }
+
+    /** This configuration with the digest of its file. */
+    public ServerConf withDigest(@Nullable String value) {
+        return new ServerConf(file, name, named, meaning, release, value);
     }
 
     /** Reads what a configuration means; the name of a server that has none is that of its file. */
@@ -79,7 +86,7 @@ public record ServerConf(
         return !(meaning.get("server_name") instanceof Unset) || names.size() < 2
                 ? List.of(this)
                 : names.stream()
-                        .map(n -> new ServerConf(file, n, true, meaning.with("server_name", n), release))
+                        .map(n -> new ServerConf(file, n, true, meaning.with("server_name", n), release, null))
                         .toList();
     }
 

@@ -257,6 +257,10 @@ public final class DuePlan {
         if (result instanceof PlanResult.Planned planned) {
             return new Due.Made(why + steps(planned.plan()) + ".", planned.plan());
         }
+        if (result instanceof PlanResult.Refused refused
+                && refused.reasons().stream().anyMatch(r -> r.reason() == Reason.CHANGE)) {
+            return result; // a plan that only moves leaders would hide that the declared change is impossible
+        }
         Due other = of("The cluster is not what the topology declares.", new Scenario.Purge(), new Scenario.Home());
         if (other instanceof Due.Made) {
             return other;

@@ -91,6 +91,8 @@ public record Refusal(Reason reason, String sentence, String wayOut) {
         UNKNOWN_STREAM,
         /** The topology has no such server. */
         UNKNOWN_SERVER,
+        /** In the simulator, the plan does not reach its end from the present state. */
+        UNPROVED,
         /** A running cluster cannot take the change of the topology. */
         CHANGE
     }

@@ -13,6 +13,7 @@ import io.stretchc.recovery.steps.Visit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The purpose of a plan. */
@@ -56,6 +57,11 @@ public sealed interface Scenario {
 
     /** The servers that leave, as the topology before declared them. */
     default List<Former> former() {
+        return List.of();
+    }
+
+    /** The configurations that servers must still run when the plan replaces them. */
+    default List<ObservedConfiguration> observed() {
         return List.of();
     }
 
@@ -277,6 +283,7 @@ public sealed interface Scenario {
      * @param onlyServers the servers that change; with no such server and stream, all of them do
      * @param onlyStreams the streams that change, besides those that the servers need to be changed
      * @param former the servers that leave, as the topology before declared them
+     * @param observed what the servers that get a new configuration ran when the plan was created
      */
     record Converge(
             @Key(mayBeEmpty = true) List<ServerName> reload,
@@ -285,8 +292,31 @@ public sealed interface Scenario {
             @Key(optional = true) List<ServerName> onlyServers,
             @Key(optional = true) List<StreamId> onlyStreams,
             @Key(optional = true) List<Former> former,
-            @Key(optional = true) List<String> settings)
+            @Key(optional = true) List<String> settings,
+            @Key(optional = true) List<ObservedConfiguration> observed)
             implements Scenario {
+        /** A change that replaces the configurations of its servers, whatever they run by then. */
+        public Converge(
+                List<ServerName> reload,
+                List<ServerName> restart,
+                List<ServerName> reroute,
+                List<ServerName> onlyServers,
+                List<StreamId> onlyStreams,
+                List<Former> former,
+                List<String> settings) {
+            this(reload, restart, reroute, onlyServers, onlyStreams, former, settings, List.of());
+        }
+
+        /** This change, on condition that its servers still run these configurations. */
+        public Converge expecting(List<ObservedConfiguration> configurations) {
+            return new Converge(reload, restart, reroute, onlyServers, onlyStreams, former, settings, configurations);
+        }
+
+        /** The servers that get a new configuration. */
+        public List<ServerName> reconfigured() {
+            return Stream.of(reload, restart, reroute).flatMap(List::stream).toList();
+        }
+
         @Override
         public boolean partial() {
             return !onlyServers.isEmpty() || !onlyStreams.isEmpty();

@@ -1,0 +1,71 @@
+package io.stretchc.change.diff;
+
+import io.stretchc.change.diff.ServerChange.Effect;
+import io.stretchc.change.diff.ServerChange.Judged;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.ServerName;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Whether a running server has the configuration that a topology compiles to. The version of nats-server is not compared.
+ *
+ * @param difference the change that would give the server that configuration, as far as the server reports it
+ */
+public record LiveMatch(Verdict verdict, ServerChange difference) {
+    /** What the reports of a server prove. */
+    public enum Verdict {
+        /** Its digest is that of the compiled configuration. */
+        CONFIRMED,
+        /** The settings that it reports match, but it has no digest, or the compiled one cannot be computed here. */
+        UNCONFIRMED,
+        /** Its digest or a setting that it reports differs. */
+        CONTRADICTED
+    }
+
+    /** Compares each server of the topology that runs. */
+    public static Map<ServerName, LiveMatch> of(
+            TopologyComparison tools, ClusterSnapshot seen, ResolvedTopology topology) {
+        var comparison = new SnapshotComparison(tools, seen, topology, null);
+        var matches = new TreeMap<ServerName, LiveMatch>();
+        for (ServerChange change : comparison.servers()) {
+            if (change.effect() == Effect.NONE) {
+                Verdict verdict = comparison.isPartial(change.name()) ? Verdict.UNCONFIRMED : Verdict.CONFIRMED;
+                matches.put(change.name(), new LiveMatch(verdict, change));
+            } else if (change.effect() != Effect.NEW && change.effect() != Effect.GONE) {
+                matches.put(change.name(), new LiveMatch(Verdict.CONTRADICTED, change));
+            }
+        }
+        return matches;
+    }
+
+    /** The differences in settings that the server reports. */
+    public List<SettingChange> reportedDifferences() {
+        return difference.settings().stream()
+                .map(Judged::change)
+                .filter(change -> !change.kind().equals(SnapshotComparison.DIGEST))
+                .toList();
+    }
+
+    /** Returns whether the digest differs although every reported setting matches. */
+    public boolean differsOnlyByDigest() {
+        return verdict == Verdict.CONTRADICTED && reportedDifferences().isEmpty();
+    }
+
+    /** Adds the observed differences to a change that was worked out from files. */
+    public ServerChange addTo(ServerChange declared) {
+        if (difference.effect() == Effect.IMPOSSIBLE) {
+            return difference;
+        }
+        ServerChange merged = declared;
+        for (Judged observed : difference.settings()) {
+            if (declared.settings().stream().noneMatch(known -> known.change().equals(observed.change()))) {
+                merged = merged.with(observed);
+            }
+        }
+        return merged;
+    }
+}

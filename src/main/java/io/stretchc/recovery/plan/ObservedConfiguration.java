@@ -1,0 +1,42 @@
+package io.stretchc.recovery.plan;
+
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.language.diag.Quote;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.Key;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The configuration that a server ran when the plan was created. It is a precondition of replacing that configuration.
+ *
+ * @param digest the digest that the server reported; empty before nats-server 2.11
+ * @param changes the settings that the server reported and that the plan changes
+ */
+public record ObservedConfiguration(
+        ServerName server,
+        @Key(optional = true) String digest,
+        @Key(optional = true) List<ReportedChange> changes) {
+
+    /** A reported setting with its old and new value. A value is empty if the setting is absent or a block. */
+    public record ReportedChange(
+            String setting,
+            @Key(mayBeEmpty = true) String before,
+            @Key(mayBeEmpty = true) String after) {
+        /** The change with its values as a topology has them, and without secrets. */
+        public static ReportedChange of(SettingChange change) {
+            return new ReportedChange(
+                    change.name(),
+                    Quote.sentence(change.written(change.before())),
+                    Quote.sentence(change.written(change.after())));
+        }
+    }
+
+    public static ObservedConfiguration of(ServerState server, List<SettingChange> changes) {
+        return new ObservedConfiguration(
+                server.name(),
+                Objects.requireNonNullElse(server.now().configDigest(), ""),
+                changes.stream().map(ReportedChange::of).toList());
+    }
+}
