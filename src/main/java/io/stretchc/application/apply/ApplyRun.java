@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.application.backup.BackupRun;
@@ -12,15 +11,14 @@ import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LostServers;
 import io.stretchc.application.session.RequiredCredentials;
+import io.stretchc.application.session.SplitBrainGuard;
 import io.stretchc.backups.store.BackupFault;
-import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.lab.process.LabFault;
 import io.stretchc.language.diag.Quote;
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.LoginFault;
 import io.stretchc.platform.system.LocalHost;
@@ -29,18 +27,14 @@ import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.PlanInput;
-import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.Planner;
-import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.Engine;
+import io.stretchc.recovery.run.ObservedProgress;
 import io.stretchc.recovery.run.PlannedEnd;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
-import io.stretchc.recovery.run.Staleness;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
@@ -70,6 +64,8 @@ public final class ApplyRun {
     private final String run = UUID.randomUUID().toString().substring(0, 8);
     private final String by;
     private long answering;
+    /** The entries of an earlier run whose journal is missing; they go into the new journal. */
+    private List<Entry> reconstructed = List.of();
 
     public ApplyRun(Console console, ApplyOptions options, Plan plan, String id) {
         this.console = console;
@@ -130,15 +126,33 @@ public final class ApplyRun {
         SortedSet<String> accounts = accounts(progress);
         cluster.open(accounts);
         LostServers lost = lost(topology);
+        var splitBrain = new SplitBrainGuard(
+                topology, options.connection().logins(console, topology.topology()), console.clock());
         ClusterSnapshot seen = cluster.look();
         if (!options.dryRun() && !options.noLock()) {
             cluster.lock();
             seen = cluster.look(); // the previous holder may have changed the cluster until now
         }
-        if (!touched(progress)) {
-            Optional<ExitCode> end = stale(source, topology, seen);
-            if (end.isPresent()) {
-                return end.get();
+        Optional<String> split = splitBrain.refusal(seen);
+        if (split.isPresent()) {
+            throw ApplyFailure.refused("%s", split.get());
+        }
+        boolean resumesFromJournal = touched(progress);
+        var staleness = new StalePlanCheck(console, plan, source, topology, backups, seen);
+        staleness.checkConfigurations(progress);
+        if (!resumesFromJournal) {
+            reconstructed = reconstructProgress(topology, seen);
+            if (reconstructed.isEmpty()) {
+                Optional<String> nothingLeft = staleness.checkNewRun();
+                if (nothingLeft.isPresent()) {
+                    console.say("Nothing to do: " + nothingLeft.get());
+                    return ExitCode.OK;
+                }
+            } else {
+                staleness.checkResumedRun();
+                reconstructed.forEach(progress::add);
+                console.say("The cluster shows that this plan was begun, and there is no journal of that run. Resuming"
+                        + " from the observed state.");
             }
         }
         reach(cluster, accounts, seen);
@@ -153,7 +167,7 @@ public final class ApplyRun {
         }
         stillLost(lost, seen);
         source.keep();
-        if (options.backupTo() != null && !touched(progress)) {
+        if (options.backupTo() != null && !resumesFromJournal) {
             backUp(options.backupTo(), topology, seen);
         }
         if (topology.lab().isEmpty() || (!plan.scenario().changesTopology() && knows(topology))) {
@@ -173,6 +187,20 @@ public final class ApplyRun {
         } catch (LabFault e) {
             throw ApplyFailure.stopped("%s", e.getMessage());
         }
+    }
+
+    private List<Entry> reconstructProgress(LiveTopology topology, ClusterSnapshot seen) {
+        return ObservedProgress.entries(
+                plan,
+                topology.topology().backbone(),
+                seen,
+                endCheck(topology),
+                console.clock().now());
+    }
+
+    private PlannedEnd endCheck(LiveTopology topology) {
+        return new PlannedEnd(
+                topology.topology(), plan, (server, now) -> RunningSettings.unlike(topology, now, server, console));
     }
 
     /** Returns whether the lab has every server of the topology; it lacks some after a new generation was declared. */
@@ -234,10 +262,7 @@ public final class ApplyRun {
                     journal::write,
                     console.clock(),
                     console,
-                    new PlannedEnd(
-                            topology.topology(),
-                            plan,
-                            (server, now) -> RunningSettings.unlike(topology, now, server, console)),
+                    endCheck(topology),
                     consent,
                     options.moves(),
                     options.moveMegabytes() * 1_000_000);
@@ -276,6 +301,9 @@ public final class ApplyRun {
                 if (progress.attested(attested.getKey()).isEmpty()) {
                     journal.write(new Entry.Attested(now, attested.getKey(), attested.getValue(), by));
                 }
+            }
+            for (Entry entry : reconstructed) {
+                journal.write(entry);
             }
         } catch (RecorderFault e) {
             if (resumed) {
@@ -358,55 +386,6 @@ public final class ApplyRun {
                 Plan.shortId(id),
                 now.truncatedTo(ChronoUnit.SECONDS));
         return new ClusterLock.Holder(description, now);
-    }
-
-    /** Makes the plan again and compares; returns an exit code when the plan need not or must not be applied. */
-    private Optional<ExitCode> stale(PlanTopology source, LiveTopology topology, ClusterSnapshot seen)
-            throws ApplyFailure {
-        var input = new PlanInput(
-                topology.topology(),
-                plan.topology(),
-                seen,
-                new SnapshotCodec().fingerprint(seen),
-                plan.strategy().technique(),
-                backups.kept(),
-                List.of());
-        PlanResult now = Planner.plan(input, plan.scenario());
-        if (now instanceof PlanResult.NothingToDo nothing) {
-            console.say("Nothing to do: " + nothing.why());
-            return Optional.of(ExitCode.OK);
-        }
-        if (now instanceof PlanResult.Refused refused) {
-            var text = new StringBuilder("The plan does not fit the present state of the cluster." + missing(seen));
-            for (Refusal r : refused.reasons()) {
-                text.append("\n  ").append(r.sentence()).append(' ').append(r.wayOut());
-            }
-            throw ApplyFailure.refused("%s", text);
-        }
-        List<String> changes = Staleness.between(plan, ((PlanResult.Planned) now).plan(), seen);
-        if (!changes.isEmpty()) {
-            throw ApplyFailure.refused(
-                    "The plan is stale.%s What changed since it was made: %s%s. Make it again%s",
-                    missing(seen),
-                    String.join("; ", changes.stream().limit(8).toList()),
-                    changes.size() > 8 ? "; and " + (changes.size() - 8) + " more" : "",
-                    source.again(source.place()));
-        }
-        return Optional.empty();
-    }
-
-    /** Names the servers that the plan relies on and that do not answer, which is the most frequent reason for a stale plan. */
-    private String missing(ClusterSnapshot seen) {
-        List<ServerName> away = plan.steps().stream()
-                .filter(s -> s.action().is(COUNTS_SERVERS))
-                .flatMap(s -> s.after().stream())
-                .flatMap(c -> c.answering().stream())
-                .filter(s -> seen.server(s).isEmpty())
-                .distinct()
-                .toList();
-        return away.isEmpty() ? "" : " " + Quote.text("""
-                It relies on %s, but there is no answer from [it: apply again when it answers|them: apply again when
-                they answer].""", away);
     }
 
     /** The accounts in which the steps that are left work. */

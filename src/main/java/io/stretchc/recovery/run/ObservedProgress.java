@@ -47,7 +47,7 @@ public final class ObservedProgress {
     /** The steps that an earlier run finished, and those that it had only begun. */
     private record Position(List<Step> done, List<Step> begun) {}
 
-    private ObservedProgress(Plan plan, ClusterModel cluster, ClusterSnapshot seen) {
+    private ObservedProgress(Plan plan, ClusterModel cluster, ClusterSnapshot seen, EndCheck configurations) {
         this.seen = seen;
         this.groups = ParallelGroup.of(plan.steps());
         var servers = new Attendance(cluster, seen);
@@ -61,7 +61,7 @@ public final class ObservedProgress {
             StepEffect.of(step).ifPresent(effect -> {
                 List<StepEffect> before = earlier.computeIfAbsent(effect.subject(), key -> new ArrayList<>());
                 effects.put(step.id(), effect);
-                if (effect.isVisible(seen, servers)) {
+                if (effect.isVisible(seen, servers, configurations)) {
                     visible.add(step.id());
                     if (isNew(effect, before, ranBefore)) {
                         evidence.add(step.id());
@@ -73,8 +73,9 @@ public final class ObservedProgress {
     }
 
     /** The journal entries that stand for the lost ones; empty if the cluster shows no earlier run of the plan. */
-    public static List<Entry> entries(Plan plan, ClusterModel cluster, ClusterSnapshot seen, Instant now) {
-        var progress = new ObservedProgress(plan, cluster, seen);
+    public static List<Entry> entries(
+            Plan plan, ClusterModel cluster, ClusterSnapshot seen, EndCheck configurations, Instant now) {
+        var progress = new ObservedProgress(plan, cluster, seen, configurations);
         return progress.interruptedRestart()
                 .or(progress::earliestPosition)
                 .map(position -> progress.entries(position, now))
@@ -88,7 +89,12 @@ public final class ObservedProgress {
             boolean replacesStandIn = earlier.stream().anyMatch(StepEffect::isAboutStandIn);
             return replacesStandIn || (earlier.isEmpty() && !ranBefore.contains(action.starts()));
         }
-        return earlier.isEmpty() || action.restarts() != null || action.is(Trait.CONFIGURES);
+        return !isReload(action) && (earlier.isEmpty() || action.restarts() != null);
+    }
+
+    /** A server may have reloaded for another reason, such as a new certificate, so a reload is repeated. */
+    private static boolean isReload(Action action) {
+        return action.is(Trait.CONFIGURES) && action.restarts() == null;
     }
 
     private Optional<Position> interruptedRestart() {
@@ -172,7 +178,9 @@ public final class ObservedProgress {
     }
 
     private List<Step> stepsBefore(int group) {
-        return groups.subList(0, group).stream().flatMap(ObservedProgress::steps).toList();
+        return groups.subList(0, group).stream()
+                .flatMap(ObservedProgress::steps)
+                .toList();
     }
 
     private static Stream<Step> steps(ParallelGroup group) {
@@ -188,17 +196,27 @@ public final class ObservedProgress {
     }
 
     private boolean areVisible(Map<Subject, StepEffect> expected) {
-        return expected.values().stream().allMatch(effect -> visible.contains(effect.step().id()));
+        return expected.values().stream()
+                .allMatch(effect -> visible.contains(effect.step().id()));
     }
 
-    /** The cluster does not show whether stores were copied, so that step is repeated. */
+    /** Returns whether a step is applied again, because the cluster cannot prove it and no later step builds on it. */
+    private boolean isRepeated(Step step, Map<Subject, StepEffect> lastEffects) {
+        StepEffect effect = effects.get(step.id());
+        boolean isLastEffect = effect != null && effect.equals(lastEffects.get(effect.subject()));
+        return !step.action().copies().isEmpty() || (isReload(step.action()) && isLastEffect);
+    }
+
     private List<Entry> entries(Position position, Instant now) {
         var entries = new ArrayList<Entry>();
-        Stream.concat(position.done().stream(), position.begun().stream())
+        List<Step> applied = Stream.concat(position.done().stream(), position.begun().stream())
+                .toList();
+        Map<Subject, StepEffect> lastEffects = lastEffects(applied);
+        applied.stream()
                 .filter(step -> effects.containsKey(step.id()) && !step.action().is(Trait.WAITS))
                 .forEach(step -> entries.add(new Entry.Call(now, step.id(), DETAIL)));
         position.done().stream()
-                .filter(step -> step.action().copies().isEmpty())
+                .filter(step -> !isRepeated(step, lastEffects))
                 .forEach(step -> entries.add(new Entry.Done(now, step.id(), 0, Entry.How.HELD)));
         return entries;
     }

@@ -47,6 +47,19 @@ public final class Staleness {
         return found;
     }
 
+    /** Returns the steps of the approved plan that would now risk more than was approved, as sentences. */
+    public static List<String> greaterRisks(Plan approved, Plan now) {
+        Map<String, Step> before = byId(approved);
+        var found = new ArrayList<String>();
+        byId(now).forEach((id, step) -> {
+            Step old = before.get(id);
+            if (old != null && old.action().equals(step.action()) && step.risk().compareTo(old.risk()) > 0) {
+                found.add("the step " + Quote.of(id) + " is now " + word(step) + " instead of " + word(old));
+            }
+        });
+        return found;
+    }
+
     private static void losses(Plan approved, Plan now, ClusterSnapshot seen, List<String> found) {
         Map<String, LossEntry> before = byStream(approved);
         Map<String, LossEntry> after = byStream(now);

@@ -40,8 +40,9 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
         if (action.is(Trait.MOVES_LEADER)) {
             return Optional.empty();
         }
-        List<Condition> conditions =
-                step.after().stream().filter(condition -> !isAboutHealth(condition)).toList();
+        List<Condition> conditions = step.after().stream()
+                .filter(condition -> !isAboutHealth(condition))
+                .toList();
         StreamId stream = action.stream();
         if (stream != null) {
             return conditions.isEmpty() && !action.is(Trait.CREATES)
@@ -62,13 +63,18 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
     }
 
     /** Returns whether the cluster shows this effect. */
-    boolean isVisible(ClusterSnapshot seen, Attendance servers) {
+    boolean isVisible(ClusterSnapshot seen, Attendance servers, EndCheck configurations) {
         StreamId stream = step.action().stream();
         if (stream != null && stream.in(seen).isEmpty()) {
             return false;
         }
         ServerName started = step.action().starts();
         if (started != null && runsAsStandIn(started, servers) != isAboutStandIn()) {
+            return false;
+        }
+        ServerName configured =
+                step.action().is(Trait.CONFIGURES) ? step.action().server() : null;
+        if (configured != null && configurations.unlike(configured, seen).isPresent()) {
             return false;
         }
         return conditions.stream().allMatch(condition -> condition.holds(seen));

@@ -1,16 +1,16 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.Planner;
-import io.stretchc.recovery.plan.PlanInput;
-import io.stretchc.cluster.observe.QueryFault;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StepId;
 import java.time.Duration;
@@ -70,14 +70,15 @@ final class SimulatedRun {
     void loseJournal() throws QueryFault {
         cluster.cutAt(Integer.MAX_VALUE);
         cluster.journal.clear();
-        cluster.journal.addAll(
-                ObservedProgress.entries(scenario.plan(), scenario.topology().backbone(), cluster.look(), cluster.now()));
+        cluster.journal.addAll(ObservedProgress.entries(
+                scenario.plan(), scenario.topology().backbone(), cluster.look(), this::judge, cluster.now()));
     }
 
     /** Returns whether the journal shows a backup that is being restored. */
     boolean isSendingBackup() {
         Progress progress = Progress.of(cluster.journal);
-        return scenario.plan().steps().stream().anyMatch(step -> progress.sending(step.id()) && !progress.done(step.id()));
+        return scenario.plan().steps().stream()
+                .anyMatch(step -> progress.sending(step.id()) && !progress.done(step.id()));
     }
 
     /** Returns whether {@code apply} would start the engine: the plan has begun, or planning again finds work. */

@@ -1,0 +1,118 @@
+package io.stretchc.application.apply;
+
+import static io.stretchc.recovery.steps.Trait.CONFIGURES;
+import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
+
+import io.stretchc.application.plan.Comparisons;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.cluster.codec.SnapshotCodec;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.language.diag.Quote;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ObservedConfiguration;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Staleness;
+import java.util.List;
+import java.util.Optional;
+
+/** Refuses a plan that no longer fits the cluster, before {@code apply} changes anything. */
+record StalePlanCheck(
+        Console console,
+        Plan plan,
+        PlanTopology source,
+        LiveTopology topology,
+        ApplyBackups backups,
+        ClusterSnapshot seen) {
+    private static final int MAX_LISTED_CHANGES = 8;
+
+    /** Refuses to replace a server configuration that somebody changed after the plan was created. */
+    void checkConfigurations(Progress progress) throws ApplyFailure {
+        List<ServerName> pending = plan.steps().stream()
+                .filter(step ->
+                        step.action().is(CONFIGURES) && !progress.called(step.id()) && !progress.done(step.id()))
+                .map(step -> step.action().server())
+                .toList();
+        List<ObservedConfiguration> expected = plan.scenario().observed().stream()
+                .filter(configuration -> pending.contains(configuration.server()))
+                .toList();
+        refuseIfChanged(ConfigurationDrift.find(
+                expected, Comparisons.of(console), seen, topology.adopting(seen).topology()));
+    }
+
+    /**
+     * Checks a plan that has not begun: planning again must give the same steps.
+     *
+     * @return the reason why nothing is left to do; empty if the plan is to be applied
+     */
+    Optional<String> checkNewRun() throws ApplyFailure {
+        PlanResult now = planAgain();
+        if (now instanceof PlanResult.NothingToDo nothing) {
+            return Optional.of(nothing.why());
+        }
+        if (now instanceof PlanResult.Refused refused) {
+            var text = new StringBuilder("The plan does not fit the present state of the cluster." + unreachable());
+            for (Refusal reason : refused.reasons()) {
+                text.append("\n  ").append(reason.sentence()).append(' ').append(reason.wayOut());
+            }
+            throw ApplyFailure.refused("%s", text);
+        }
+        refuseIfChanged(Staleness.between(plan, ((PlanResult.Planned) now).plan(), seen));
+        return Optional.empty();
+    }
+
+    /**
+     * Checks a plan that resumes without its journal. The planner gives other steps for a half-changed cluster, or none,
+     * so only greater risks count.
+     */
+    void checkResumedRun() throws ApplyFailure {
+        if (planAgain() instanceof PlanResult.Planned now) {
+            refuseIfChanged(Staleness.greaterRisks(plan, now.plan()));
+        }
+    }
+
+    private PlanResult planAgain() {
+        var input = new PlanInput(
+                topology.topology(),
+                plan.topology(),
+                seen,
+                new SnapshotCodec().fingerprint(seen),
+                plan.strategy().technique(),
+                backups.kept(),
+                List.of());
+        return Planner.plan(input, plan.scenario());
+    }
+
+    private void refuseIfChanged(List<String> changes) throws ApplyFailure {
+        if (changes.isEmpty()) {
+            return;
+        }
+        int unlisted = changes.size() - MAX_LISTED_CHANGES;
+        throw ApplyFailure.refused(
+                "The plan is stale.%s What changed since it was made: %s%s. Make it again%s",
+                unreachable(),
+                String.join("; ", changes.stream().limit(MAX_LISTED_CHANGES).toList()),
+                unlisted > 0 ? "; and " + unlisted + " more" : "",
+                source.again(source.place()));
+    }
+
+    /** Names the unreachable servers that the plan relies on, which are the most frequent cause of a stale plan. */
+    private String unreachable() {
+        List<ServerName> servers = plan.steps().stream()
+                .filter(step -> step.action().is(COUNTS_SERVERS))
+                .flatMap(step -> step.after().stream())
+                .flatMap(condition -> condition.answering().stream())
+                .filter(server -> seen.server(server).isEmpty())
+                .distinct()
+                .toList();
+        return servers.isEmpty() ? "" : " " + Quote.text("""
+                It relies on %s, but there is no answer from [it: apply again when it answers|them: apply again when
+                they answer].""", servers);
+    }
+}
