@@ -6,8 +6,11 @@ import io.stretchc.language.syntax.SourceNode.Entry;
 import io.stretchc.language.syntax.SourceNode.Mapping;
 import io.stretchc.language.syntax.SourceNode.Scalar;
 import io.stretchc.language.syntax.SourceNode.Sequence;
+import io.stretchc.language.topology.Bytes;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,10 +49,27 @@ record Fields(@Nullable SourceNode node) {
     @Nullable
     Long number(String key) {
         try {
-            return Long.valueOf(text(key, ""));
+            return Long.valueOf(numberText(key));
         } catch (NumberFormatException e) {
             return null;
         }
+    }
+
+    /** A size, as a number of bytes or with a unit. */
+    @Nullable
+    Bytes bytes(String key) {
+        return Bytes.parse(numberText(key)).orElse(null);
+    }
+
+    private String numberText(String key) {
+        return node(key) instanceof Scalar s && s.readable() ? s.numberText() : "";
+    }
+
+    /** The keys of the mapping. */
+    Set<String> keys() {
+        return node instanceof Mapping mapping
+                ? mapping.entries().stream().map(e -> e.key().text()).collect(Collectors.toUnmodifiableSet())
+                : Set.of();
     }
 
     @Nullable

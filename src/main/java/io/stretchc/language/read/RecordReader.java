@@ -34,7 +34,6 @@ final class RecordReader {
             ServerName.class, ServerName::new,
             SiteName.class, SiteName::new,
             StreamName.class, StreamName::new,
-            Bytes.class, text -> Bytes.parse(text).orElse(null),
             ServerVersion.class, text -> ServerVersion.parse(text).orElse(null));
 
     /** A key that stands for the one with the name of the component. */
@@ -54,13 +53,22 @@ final class RecordReader {
 
     /** What other missing keys mean, where that is not null, false, zero, the first of some words or an empty list. */
     private static final Map<String, Object> USUAL = Map.of(
-            "storage", "file",
-            "retention", "limits",
-            "discard", "old",
-            "compression", "none",
-            "replicas", 1,
-            "weight", 100,
-            "enabled", true);
+            "storage",
+            "file",
+            "retention",
+            "limits",
+            "discard",
+            "old",
+            "compression",
+            "none",
+            "replicas",
+            1,
+            "weight",
+            100,
+            "enabled",
+            true,
+            "fencing",
+            true);
 
     private final Map<Class<?>, Function<Fields, @Nullable Object>> own;
     private final Map<Class<?>, Shape> shapes = new HashMap<>();
@@ -128,6 +136,9 @@ final class RecordReader {
         }
         if (own.containsKey(type)) {
             return Objects.requireNonNull(own.get(type)).apply(beside ? f : f.under(key));
+        }
+        if (type == Bytes.class) {
+            return f.bytes(key);
         }
         if (TEXTS.containsKey(type)) {
             String text = f.text(key) == null && usual != null ? usual.toString() : f.text(key);

@@ -54,7 +54,7 @@ final class SettingReader {
             return new Setting.Text("");
         }
         return switch (scalar.kind()) {
-            case BOOLEAN, INTEGER, DECIMAL -> new Setting.Literal(scalar.text());
+            case BOOLEAN, INTEGER, DECIMAL -> new Setting.Literal(scalar.numberText());
             case TEXT, NULL ->
                 size(scalar)
                         .<Setting>map(b -> new Setting.Literal(Long.toString(b.count())))

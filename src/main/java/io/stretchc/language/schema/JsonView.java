@@ -47,7 +47,7 @@ public final class JsonView {
             return array;
         }
         var scalar = (SourceNode.Scalar) node;
-        String text = scalar.text();
+        String text = schema != null && schema.takesInteger(wanted) ? scalar.numberText() : scalar.text();
         boolean asText = schema != null && (text.length() > LONGEST_NUMBER || schema.takesText(wanted));
         try {
             return switch (asText && scalar.kind() != ScalarKind.NULL ? ScalarKind.TEXT : scalar.kind()) {

@@ -110,6 +110,12 @@ public record SchemaCheck(TopologySchema schema) {
         String fix = Nearest.to(key, known)
                 .map(m -> "Did you mean " + Quote.of(m) + "?")
                 .orElse("Known keys here: " + String.join(", ", known) + ".");
+        if (key.equals("consumers")
+                && at.parent() != null
+                && at.parent().segment().equals("streams")) {
+            fix = "stretchc does not manage consumers. Remove the key, and create them in the application or with"
+                    + " `nats consumer add`.";
+        }
         String name = at.parent() == null ? "the file" : Quote.of(readable(at));
         found.add(Code.SC101, where, "The key `%s` is unknown in %s.\n\n%s", key, name, fix);
     }

@@ -128,10 +128,19 @@ public final class TopologySchema {
 
     /** Returns whether a value may be text. */
     boolean takesText(JsonNode value) {
+        return takes(value, "string");
+    }
+
+    /** Returns whether a value may be a whole number. */
+    boolean takesInteger(JsonNode value) {
+        return takes(value, "integer");
+    }
+
+    private boolean takes(JsonNode value, String jsonType) {
         for (JsonNode part : parts(value)) {
             JsonNode type = part.path("type");
             for (JsonNode one : type.isArray() ? type : List.of(type)) {
-                if (one.asText().equals("string")) {
+                if (one.asText().equals(jsonType)) {
                     return true;
                 }
             }

@@ -1,6 +1,7 @@
 package io.stretchc.language.syntax;
 
 import io.stretchc.language.diag.Span;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ public sealed interface SourceNode {
      */
     record Scalar(String text, boolean plain, Span span) implements SourceNode {
         private static final int LONGEST = 4096;
+        private static final int MAX_DIGITS = 19;
 
         public Scalar {
             if (plain && ScalarKind.of(text) == ScalarKind.BOOLEAN) {
@@ -49,6 +51,20 @@ public sealed interface SourceNode {
         /** The kind of the scalar in the core schema of YAML 1.2, reduced to the types of JSON. */
         public ScalarKind kind() {
             return plain ? ScalarKind.of(text) : ScalarKind.TEXT;
+        }
+
+        /** The text for reading it as a number: a whole number such as {@code 3.0} or {@code 1e6} is written in digits. */
+        public String numberText() {
+            if (!readable() || kind() != ScalarKind.DECIMAL) {
+                return text;
+            }
+            try {
+                BigDecimal number = new BigDecimal(text).stripTrailingZeros();
+                long digits = (long) number.precision() - number.scale();
+                return number.scale() <= 0 && digits <= MAX_DIGITS ? number.toPlainString() : text;
+            } catch (NumberFormatException | ArithmeticException e) {
+                return text; // the exponent is out of range
+            }
         }
     }
 

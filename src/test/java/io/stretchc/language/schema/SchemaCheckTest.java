@@ -64,8 +64,15 @@ class SchemaCheckTest {
         assertThat(check(yaml)).isEmpty();
     }
 
+    @Test
+    void consumersAreSaidToBeUnmanaged() {
+        assertThat(check(with("sites: [{ name: s }]\nstreams: [{ name: S, account: A, consumers: [] }]")))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.fix()).contains("does not manage consumers"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"-5", "1.5", "1e3", "10 PB", "10GBB", "0x10", "010"})
+    @ValueSource(strings = {"-5", "1.5", "1e-3", "1e999999999", "10 PB", "10GBB", "0x10", "010"})
     void aSizeThatIsNoneIsRefusedEvenIfItIsANumber(String size) {
         assertThat(check(with("sites: [{ name: s }]\ndefaults: { limits: { max_file_store: " + size + " } }")))
                 .extracting(Diagnostic::code)
