@@ -11,10 +11,13 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CensusText;
 import io.stretchc.cluster.status.Generations;
+import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.LoginFault;
+import io.stretchc.release.KnownReleases;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,12 +63,18 @@ final class DriftCommand extends Command {
                     .or(() -> topology.release(seen, options.typed(file.get())));
             if (advice.isPresent()) {
                 console.say(advice.get());
-            } else if (diff.different()
-                    && format.get() == DiffCommand.Format.text
-                    && diff.servers().stream().noneMatch(s -> s.effect() == ServerChange.Effect.IMPOSSIBLE)) {
+            } else if (diff.different() && format.get() == DiffCommand.Format.text && canBePlanned(diff, seen)) {
                 console.say("To change the cluster to the topology: stretchc plan " + options.typed(file.get()));
             }
             return diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
         });
+    }
+
+    private static boolean canBePlanned(TopologyDiff diff, ClusterSnapshot seen) {
+        ServerVersion version = seen.release().orElseGet(KnownReleases::newest);
+        return diff.servers().stream().noneMatch(s -> s.effect() == ServerChange.Effect.IMPOSSIBLE)
+                && diff.streams().stream()
+                        .flatMap(stream -> stream.settings().stream())
+                        .allMatch(change -> StreamUpdateRules.accepts(change, version));
     }
 }

@@ -95,6 +95,7 @@ final class PlanWords {
             case SINGLE_LOST -> "only copy lost";
             case FEWER_SITES -> "in fewer sites";
             case FEWER_REPLICAS -> "with fewer replicas";
+            case MESSAGES_DELETED -> "messages deleted";
         };
     }
 
@@ -131,6 +132,11 @@ final class PlanWords {
 
         /** What survives of a stream, {@code foo (emea_1, up to 5)}, or comes back. */
         private static String held(LossEntry l) {
+            LossEntry.Deletion deleted = l.deleted();
+            if (deleted != null) {
+                return l.stream() + " (" + (deleted.upperBound() ? "up to " : "")
+                        + Quote.count(deleted.messages(), "message") + ")";
+            }
             String held = l.backup() != null
                     ? l.backup().sentence().replace("`", "")
                     : l.survivors().isEmpty() ? "" : Listing.all(l.survivors()) + ", up to " + l.lastSequence();
@@ -195,6 +201,7 @@ final class PlanWords {
         if (changes.isEmpty()) {
             return "Nothing: no stream is affected.";
         }
+        // plans of older releases have no entry for deleted messages
         if (changes.stream().anyMatch(s -> s.risk() == Risk.IRREVERSIBLE && s.undo() != null)) {
             return "Messages that the new settings of streams do not keep: nats-server deletes them at once.";
         }

@@ -144,7 +144,12 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> editStream(EditStream action) {
-        return commandsOrOperator();
+        var lines = new ArrayList<String>();
+        action.precondition()
+                .ifPresent(oldValues -> lines.add("confirm " + message(oldValues) + " "
+                        + message("`nats stream info` shows them. A value that is already the new one is fine.")));
+        lines.addAll(commandsOrOperator());
+        return lines;
     }
 
     @Override

@@ -108,7 +108,7 @@ public record ImportRun(Console console) {
                             .filter(s -> !s.name().startsWith("$")) // those that nats-server makes for MQTT
                             .map(s -> new StreamConf(
                                     s.account(),
-                                    StreamRequest.settings(s.config().json()),
+                                    StreamRequest.settings(s.config().redacted().json()),
                                     s.now().leader() == null
                                             ? null
                                             : s.now().leader().text()))

@@ -6,7 +6,7 @@ import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.ServerChange.Judged;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteLogin;
 import io.stretchc.language.diag.Quote;
@@ -71,16 +71,16 @@ final class ChangeWarnings {
         ServerVersion version = declared == null ? KnownReleases.newest() : declared;
         var fixed = new TreeMap<String, List<String>>();
         streams.forEach(s -> s.settings().stream()
-                .filter(c -> !StreamRequest.accepts(c, version))
+                .filter(c -> !StreamUpdateRules.accepts(c, version))
                 .forEach(c ->
                         fixed.computeIfAbsent(c.name(), k -> new ArrayList<>()).add(s.account() + "/" + s.name())));
         fixed.forEach((setting, names) -> add(Warning.Kind.LIMITS, """
-                nats-server %s does not change `%s` of a stream, so %s [keeps what it has|keep what they have]. For the declared value,
-                create a stream with another name, copy the messages into it (`sources`), and then delete the old
-                one.""", version, setting, names));
+                nats-server %s does not change `%s` of a stream, so `stretchc plan` refuses the change of %s. Declare the value
+                that [it has|they have]. Or create a stream with another name, copy the messages into it (`sources`), and then
+                delete the old one.""", version, setting, names));
         List<String> shorter = streams.stream()
-                .filter(s ->
-                        s.settings().stream().anyMatch(c -> StreamRequest.deletes(c, Long.MAX_VALUE, Long.MAX_VALUE)))
+                .filter(s -> s.settings().stream()
+                        .anyMatch(c -> StreamUpdateRules.mayDeleteMessages(c, Long.MAX_VALUE, Long.MAX_VALUE)))
                 .map(s -> s.account() + "/" + s.name())
                 .toList();
         if (!shorter.isEmpty()) {

@@ -9,7 +9,9 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -17,9 +19,12 @@ import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -77,13 +82,11 @@ final class StreamComparison {
             if (before == null ? state == null : was == null) {
                 changes.add(whole(id, Kind.NEW, new Replicas(0, stream.replicas())));
             } else if (was == null) {
-                String has = Objects.requireNonNull(state).config().json();
-                List<SettingChange> settings =
-                        StreamRequest.differences(has, stream, after.source().tags(stream));
+                List<SettingChange> settings = liveDifferences(Objects.requireNonNull(state), stream);
                 changes.add(observed(state, stream.replicas(), null, to.servers(), settings));
             } else {
                 Group from = Objects.requireNonNull(places.get(id));
-                List<SettingChange> settings = settings(was, stream);
+                List<SettingChange> settings = settings(was, stream, state);
                 changes.add(
                         state == null || state.members().isEmpty()
                                 ? declared(was, stream, from, to, settings)
@@ -179,10 +182,26 @@ final class StreamComparison {
         return from.isEmpty() || to.isEmpty() || to.stream().anyMatch(from::contains) ? null : new Move(from, to);
     }
 
-    private List<SettingChange> settings(StreamSpec was, StreamSpec stream) {
+    /** The differences to a stream that was observed. Without a declared placement, it keeps the one that it has. */
+    private List<SettingChange> liveDifferences(StreamState state, StreamSpec stream) {
+        var changes = new ArrayList<>(details(StreamEdit.changes(state.config().json(), stream, List.of())));
+        List<String> tags = after.source().tags(stream);
+        if (!tags.isEmpty()) {
+            changes.addAll(placementChanges(state.config().placementTags(), tags));
+        }
+        changes.sort(Comparator.comparing(SettingChange::name));
+        return changes;
+    }
+
+    /** The changes between two declarations. If the stream was observed, its live values count, as they do in a plan. */
+    private List<SettingChange> settings(StreamSpec was, StreamSpec stream, @Nullable StreamState state) {
         ResolvedTopology old = Objects.requireNonNull(before);
-        var changes = new ArrayList<>(SettingChanges.between(read(old, was), read(after, stream)));
-        changes.removeIf(c -> c.name().equals(StreamRequest.REPLICAS));
+        List<StreamSettingChange> edits = state == null || !state.config().isKnown()
+                ? StreamEdit.between(was, stream)
+                : StreamEdit.changes(state.config().json(), stream, StreamEdit.droppedSettings(was, stream));
+        var changes = new ArrayList<>(details(edits));
+        changes.addAll(placementChanges(old.source().tags(was), after.source().tags(stream)));
+        changes.sort(Comparator.comparing(SettingChange::name));
         String site = preferred(old, was);
         String other = preferred(after, stream);
         if (!site.equals(other)) {
@@ -191,8 +210,17 @@ final class StreamComparison {
         return changes;
     }
 
-    private static ConfBlock read(ResolvedTopology topology, StreamSpec stream) {
-        return StreamRequest.settings(StreamRequest.of(stream, topology.source().tags(stream)));
+    private static List<SettingChange> details(List<StreamSettingChange> changes) {
+        return changes.stream().flatMap(change -> change.details().stream()).toList();
+    }
+
+    private static List<SettingChange> placementChanges(List<String> before, List<String> after) {
+        return Tag.same(before, after) ? List.of() : SettingChanges.between(placement(before), placement(after));
+    }
+
+    private static ConfBlock placement(List<String> tags) {
+        return StreamRequest.settings(
+                tags.isEmpty() ? "{}" : JsonResult.line(Map.of("placement", Map.of("tags", tags))));
     }
 
     private static String preferred(ResolvedTopology topology, StreamSpec stream) {

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Snapshots as files, see {@code schema/snapshot.schema.json}. Equal snapshots give the same bytes. Each server and
- * each stream has a line of its own, so that two files can be compared line by line.
+ * each stream has a line of its own, so that two files can be compared line by line. Values that look like secrets are
+ * redacted, in the file and for the fingerprint.
  */
 public final class SnapshotCodec {
     /** Version of the format. */
@@ -84,7 +85,10 @@ public final class SnapshotCodec {
             throws IOException {
         boolean whole = fingerprint != null;
         Mapping.Style style = whole ? Mapping.Style.SPARSE : Mapping.Style.STABLE;
-        Map<String, Object> tree = style.of(ClusterSnapshot.class).tree(snapshot);
+        List<StreamState> redacted =
+                snapshot.streams().stream().map(StreamState::redacted).toList();
+        Map<String, Object> tree =
+                style.of(ClusterSnapshot.class).tree(snapshot.with(snapshot.servers(), snapshot.meta(), redacted));
         JsonGenerator json = JsonText.FACTORY.createGenerator(out).setRootValueSeparator(new SerializedString(""));
         String line = whole ? "\n" : "";
         json.writeRaw("{" + line + "\"format\":" + FORMAT);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.language.diag.JsonRedaction;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -42,7 +43,7 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
                 account.put("jetstream", true);
             }
         });
-        return CanonicalJson.of(settings);
+        return CanonicalJson.of(JsonRedaction.redact("", settings));
     }
 
     /** Returns whether an operator decides on the accounts, and not the configuration. */

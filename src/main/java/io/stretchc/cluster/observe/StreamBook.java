@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.diag.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -139,9 +140,10 @@ final class StreamBook {
             if (entry.leaders.size() > 1) {
                 gaps.add(new Gap(subject, "more than one server claims to be its leader: " + join(entry.leaders)));
             }
-            if (entry.hides()) {
+            if (entry.containsSecret()) {
                 gaps.add(new Gap(
-                        subject, "its configuration contains a value that looks like a secret, which is left out"));
+                        subject,
+                        "its configuration has a value that looks like a secret, which is redacted in output"));
             }
         });
         return gaps;
@@ -186,10 +188,11 @@ final class StreamBook {
                     : Optional.empty();
         }
 
-        boolean hides() {
-            return CanonicalJson.hides(told.config().json())
+        boolean containsSecret() {
+            return JsonRedaction.containsSecret(told.config().json())
                     || consumers.values().stream()
-                            .anyMatch(c -> CanonicalJson.hides(c.state().json()));
+                            .anyMatch(
+                                    c -> JsonRedaction.containsSecret(c.state().json()));
         }
 
         boolean overtaken() {

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import io.stretchc.language.diag.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import io.stretchc.release.Quorum;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param durable whether it stays without a client
  * @param replicas as configured; 0 means as many as the stream has
- * @param json its configuration as canonical JSON
+ * @param json its configuration as canonical JSON; unredacted if it comes from a server
  * @param members members of its raft group; empty if only the meta leader knows the consumer, because no server that
  * answers has a copy
  */
@@ -25,6 +26,10 @@ public record ConsumerState(
         @Key(passing = true) @Nullable Now now) {
     public ConsumerState {
         members = InOrder.of(members, Member.BY_PEER);
+    }
+
+    ConsumerState redacted() {
+        return new ConsumerState(name, durable, replicas, JsonRedaction.redact(json), members, now);
     }
 
     /** A consumer that only the meta leader knows: no server reports its configuration, which may be of any kind. */

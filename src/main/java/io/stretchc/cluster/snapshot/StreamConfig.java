@@ -1,10 +1,11 @@
 package io.stretchc.cluster.snapshot;
 
+import io.stretchc.language.diag.JsonRedaction;
 import io.stretchc.platform.json.Inline;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Key;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param placementCluster the cluster that its placement names
  * @param json the whole configuration as canonical JSON (keys sorted, no spaces), so that an update can repeat the
- * unchanged parts
+ * unchanged parts. It is unredacted if it comes from a server: use {@link #redacted} for anything that is printed or saved
  */
 @Inline
 public record StreamConfig(
@@ -23,9 +24,6 @@ public record StreamConfig(
         String storage,
         String retention,
         @Key(value = "config", json = true) String json) {
-    /** In canonical JSON, the first name after the beginning of the mirror is that of the mirrored stream. */
-    private static final Pattern MIRRORED = Pattern.compile("\"mirror\":\\{.*?\"name\":\"((?:[^\"\\\\]|\\\\.)*+)\"");
-
     /** The digits that fit into a number. */
     private static final int LONGEST = 18;
 
@@ -56,7 +54,31 @@ public record StreamConfig(
     /** The name of the stream that it mirrors; empty if it is an ordinary stream. */
     public Optional<String> mirror() {
         return json.contains("\"mirror\"")
-                ? MIRRORED.matcher(json).results().map(m -> m.group(1)).findFirst()
+                ? Optional.ofNullable(
+                        JsonText.tree(json).path("mirror").path("name").textValue())
                 : Optional.empty();
+    }
+
+    /** Returns whether a server reported it. None does for a stream without a reachable replica. */
+    public boolean isKnown() {
+        return !json.isEmpty() && !json.equals("{}");
+    }
+
+    /** The names of the streams that it sources. */
+    public List<String> sources() {
+        if (!json.contains("\"sources\"")) {
+            return List.of();
+        }
+        return JsonText.tree(json)
+                .path("sources")
+                .valueStream()
+                .map(source -> source.path("name").asText())
+                .toList();
+    }
+
+    /** The same configuration without the values that look like secrets. */
+    public StreamConfig redacted() {
+        return new StreamConfig(
+                replicas, placementCluster, placementTags, subjects, storage, retention, JsonRedaction.redact(json));
     }
 }

@@ -37,6 +37,13 @@ public record StreamState(
         consumers = InOrder.of(consumers, CONSUMERS);
     }
 
+    /** The same stream without the values that look like secrets in its configuration and in those of its consumers. */
+    public StreamState redacted() {
+        List<ConsumerState> redactedConsumers =
+                consumers.stream().map(ConsumerState::redacted).toList();
+        return new StreamState(account, name, config.redacted(), members, redactedConsumers, now);
+    }
+
     /** The same stream with other groups and values. */
     public StreamState with(List<Member> group, List<ConsumerState> others, Now values) {
         return new StreamState(account, name, config, group, others, values);

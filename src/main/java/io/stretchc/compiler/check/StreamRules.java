@@ -36,6 +36,10 @@ final class StreamRules implements Rule {
 
                         Add `discard: new` and `max_msgs_per_subject`.""", name);
             }
+            if (c.mirror() != null) {
+                origin(c.mirror(), at.child("mirror"), found);
+            }
+            at.child("sources").each(c.sources(), (source, sourceAt) -> origin(source, sourceAt, found));
             duplicates(c, name, at, found);
             bucket(stream, at, found);
             queue(stream, streams, at, found);
@@ -44,10 +48,26 @@ final class StreamRules implements Rule {
         });
     }
 
+    private static void origin(StreamSpec.Origin origin, Path at, Diagnostics found) {
+        String who = "origin " + Quote.of(origin.name());
+        against(
+                origin.filterSubject() != null && origin.hasSubjectTransforms(),
+                at.child("subject_transforms"),
+                who,
+                "both `filter_subject` and `subject_transforms`",
+                found);
+        against(
+                origin.domain() != null && origin.external() != null,
+                at.child("external"),
+                who,
+                "both `domain` and `external`",
+                found);
+    }
+
     /** A work queue deletes what a mirror has read, as if a worker had (2.10.27, 2.15.3). */
     private static void queue(StreamSpec stream, List<StreamSpec> streams, Path at, Diagnostics found) {
         StreamSpec.Origin mirrored = stream.config().mirror();
-        if (mirrored == null || mirrored.domain() != null) {
+        if (mirrored == null || mirrored.domain() != null || mirrored.external() != null) {
             return;
         }
         boolean queue = streams.stream()

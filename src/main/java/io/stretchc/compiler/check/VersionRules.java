@@ -75,6 +75,14 @@ final class VersionRules implements Rule {
         gate.needs(c.firstSeq() != null, ServerFact.STREAM_SETTINGS_OF_2_10, at.child("first_seq"));
         gate.needs(c.subjectTransform() != null, ServerFact.STREAM_SETTINGS_OF_2_10, at.child("subject_transform"));
         gate.needs(!c.metadata().isEmpty(), ServerFact.STREAM_SETTINGS_OF_2_10, at.child("metadata"));
+        if (c.mirror() != null) {
+            origin(c.mirror(), at.child("mirror"), gate);
+        }
+        at.child("sources").each(c.sources(), (source, sourceAt) -> origin(source, sourceAt, gate));
+    }
+
+    private static void origin(StreamSpec.Origin origin, Path at, Gate gate) {
+        gate.needs(origin.hasSubjectTransforms(), ServerFact.STREAM_SETTINGS_OF_2_10, at.child("subject_transforms"));
     }
 
     /** Reports a setting that the declared version does not have yet. */

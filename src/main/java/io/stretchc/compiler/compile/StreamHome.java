@@ -72,7 +72,7 @@ public final class StreamHome {
     public static Map<String, String> metadata(String config, List<String> tags, int replicas) {
         ObjectNode has = StreamRequest.read(config);
         Map<String, String> metadata = metadata(has);
-        metadata.keySet().removeIf(k -> k.startsWith(FORMER) || k.startsWith(GIVEN) || k.startsWith(RESERVED));
+        metadata.keySet().removeIf(StreamHome::isReservedKey);
         List<String> home = of(config).orElse(tags(has));
         if (!Tag.same(home, tags)) {
             metadata.put(FORMER + "tags", String.join(",", home));
@@ -84,6 +84,11 @@ public final class StreamHome {
             metadata.put(GIVEN + "replicas", String.valueOf(replicas));
         }
         return metadata;
+    }
+
+    /** Returns whether a metadata key is written by nats-server or by a plan, and not by the owner of the stream. */
+    public static boolean isReservedKey(String key) {
+        return key.startsWith(FORMER) || key.startsWith(GIVEN) || key.startsWith(RESERVED);
     }
 
     private static Map<String, String> metadata(ObjectNode config) {

@@ -4,8 +4,11 @@ import static io.stretchc.compiler.imported.CommonSettings.settings;
 import static io.stretchc.compiler.imported.ServerImport.put;
 import static io.stretchc.compiler.imported.ServerImport.putSome;
 
+import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfMeaning;
+import io.stretchc.language.diag.JsonRedaction;
+import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.platform.json.JsonResult;
 import java.util.ArrayList;
@@ -87,6 +90,11 @@ final class StreamImport {
             List<String> texts = tags.stream().map(Object::toString).toList();
             out.put("placement", placements.computeIfAbsent(texts, StreamImport::name));
         }
+        var redacted = new TreeSet<String>();
+        if (JsonRedaction.PLACEHOLDER.equals(conf.get("description"))) {
+            left.remove("description");
+            redacted.add("description");
+        }
         SAME.stream().filter(left::remove).forEach(name -> put(out, name, plain(name, conf.get(name))));
         put(out, "allow_rollup", left.remove("allow_rollup_hdrs") ? true : null);
         for (String time : List.of("max_age", "duplicate_window")) {
@@ -102,11 +110,20 @@ final class StreamImport {
         }
         var metadata = new TreeMap<String, Object>();
         conf.block("metadata").forEach((name, value) -> metadata.put(name, value.toString()));
-        metadata.keySet().removeIf(name -> name.startsWith("_nats."));
+        metadata.keySet().removeIf(StreamHome::isReservedKey);
+        metadata.forEach((name, value) -> {
+            if (JsonRedaction.PLACEHOLDER.equals(value)) {
+                redacted.add("metadata." + name);
+            }
+        });
+        metadata.values().removeIf(JsonRedaction.PLACEHOLDER::equals);
         putSome(out, "metadata", metadata);
         left.removeAll(Set.of("name", "num_replicas", "placement", "metadata"));
         if (!left.isEmpty()) {
             out.put("# left", "The topology has no key for: " + String.join(", ", left) + ".");
+        }
+        if (!redacted.isEmpty()) {
+            out.put("# redacted", "Left out as possible secrets, and kept on the server: " + Quote.all(redacted) + ".");
         }
         return bucket(out);
     }
@@ -154,12 +171,34 @@ final class StreamImport {
             String key = name.replaceFirst("^opt_", "");
             if (ORIGIN.contains(key)) {
                 out.put(key, value);
-            } else if (name.equals("external") && api != null && api.matches("\\$JS\\.[^.]+\\.API")) {
-                out.put("domain", api.substring("$JS.".length(), api.length() - ".API".length()));
+            } else if (name.equals("external") && api != null) {
+                putExternal(out, api, conf.block("external").text("deliver"));
+            } else if (name.equals("subject_transforms") && value instanceof List<?> transforms) {
+                out.put(name, JsonResult.all(transforms, transform -> transform((ConfBlock) transform)));
             } else {
                 left.add("the origin's " + name);
             }
         });
+        return out;
+    }
+
+    private static void putExternal(Map<String, Object> origin, String api, @Nullable String deliver) {
+        if (deliver != null && !deliver.isEmpty()) {
+            origin.put("external", settings("api", api, "deliver", deliver));
+        } else if (api.matches("\\$JS\\.[^.]+\\.API")) {
+            origin.put("domain", api.substring("$JS.".length(), api.length() - ".API".length()));
+        } else if (!api.isEmpty()) {
+            origin.put("external", settings("api", api));
+        }
+    }
+
+    private static Map<String, Object> transform(ConfBlock conf) {
+        String source = conf.text("src");
+        String destination = conf.text("dest");
+        Map<String, Object> out = settings("src", source == null || source.isEmpty() ? ">" : source);
+        if (destination != null && !destination.isEmpty()) {
+            out.put("dest", destination);
+        }
         return out;
     }
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,7 @@ public final class TopologyReader {
         own.put(SortedMap.class, TopologyReader::metadata);
         own.put(Tls.class, this::tls);
         own.put(StreamSpec.class, this::stream);
+        own.put(StreamSpec.Origin.class, this::origin);
         if (version != null) {
             own.put(ServerVersion.class, f -> version);
         }
@@ -110,9 +112,21 @@ public final class TopologyReader {
         return new Tls(blocks);
     }
 
+    private StreamSpec.Origin origin(Fields f) {
+        var given = new HashMap<String, @Nullable Object>();
+        if (f.node("subject_transforms") == null) {
+            given.put("subject_transforms", null);
+        }
+        return records.read(StreamSpec.Origin.class, f, given);
+    }
+
     /** A stream. A bucket becomes the stream that the `nats` CLI and the client libraries make for it. */
     private StreamSpec stream(Fields f) {
         var given = new HashMap<String, @Nullable Object>();
+        given.put("stated_keys", Collections.unmodifiableSortedSet(new TreeSet<>(f.keys())));
+        if (!(f.node("mirror") instanceof Mapping)) {
+            given.put("mirror", null);
+        }
         String kv = f.text("kv");
         String object = f.text("object");
         if (kv != null || object != null) {

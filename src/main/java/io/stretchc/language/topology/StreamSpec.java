@@ -2,6 +2,7 @@ package io.stretchc.language.topology;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,11 @@ public record StreamSpec(
         int replicas,
         @Nullable PlacementName placement,
         Config config) {
-    /** Fields of the JetStream stream API; null means the server's default. */
+    /**
+     * Fields of the JetStream stream API; null means the server's default.
+     *
+     * @param statedKeys the keys that the topology writes for the stream, which tell a stated default from an omitted key
+     */
     public record Config(
             @Nullable String description,
             List<String> subjects,
@@ -43,7 +48,8 @@ public record StreamSpec(
             List<Origin> sources,
             @Nullable Rewrite republish,
             @Nullable Rewrite subjectTransform,
-            SortedMap<String, String> metadata) {
+            SortedMap<String, String> metadata,
+            SortedSet<String> statedKeys) {
 
         /** The streams that it copies, as a mirror or by its sources. */
         public List<Origin> origins() {
@@ -51,13 +57,27 @@ public record StreamSpec(
         }
     }
 
-    /** The stream that a mirror or source copies. */
+    /**
+     * The stream that a mirror or source copies.
+     *
+     * @param subjectTransforms null if the key is omitted; an empty list declares that there are none
+     */
     public record Origin(
             String name,
             @Nullable Long startSeq,
             @Nullable String startTime,
             @Nullable String filterSubject,
-            @Nullable String domain) {}
+            @Nullable String domain,
+            @Nullable List<Rewrite> subjectTransforms,
+            @Nullable External external) {
+        /** Returns whether at least one subject transform is declared. */
+        public boolean hasSubjectTransforms() {
+            return subjectTransforms != null && !subjectTransforms.isEmpty();
+        }
+    }
+
+    /** The subject prefixes under which a stream of another account is imported. */
+    public record External(@Nullable String api, @Nullable String deliver) {}
 
     /** A mapping of one subject to another. */
     public record Rewrite(@Nullable String src, String dest, boolean headersOnly) {}

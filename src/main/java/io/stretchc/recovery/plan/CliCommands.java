@@ -36,10 +36,15 @@ record CliCommands(ClusterModel cluster, ServerVersion version, Map<List<Object>
                 + ShellWord.line(context(stream.account()), "--", stream.name(), who);
     }
 
-    /** Sends the whole configuration: the CLI has no option for some settings. */
-    String request(StreamId stream, String call, String config) {
-        String subject = "$JS.API.STREAM." + call + "." + stream.name();
-        return ShellWord.line("nats", "request", context(stream.account()), subject, config);
+    /**
+     * Creates a stream from its whole configuration: the CLI has no option for some settings. {@code nats request} expands Go
+     * templates in the subject and the body unless it is told not to.
+     */
+    String create(StreamId stream, String config) {
+        String subject = "$JS.API.STREAM.CREATE." + stream.name();
+        String command =
+                subject.contains("{{") || config.contains("{{") ? "nats request --no-templates " : "nats request ";
+        return command + ShellWord.line(context(stream.account()), subject, config);
     }
 
     static List<String> tags(List<String> tags) {

@@ -77,7 +77,10 @@ record Completion(Facts facts, Steps steps) {
 
     /** Streams whose members lack messages or that may end up in fewer sites, besides those that the loss report has already. */
     private Stream<LossEntry> weaker(Collection<LossEntry> losses, boolean sites) {
-        Set<StreamId> told = losses.stream().map(LossEntry::id).collect(Collectors.toSet());
+        Set<StreamId> told = losses.stream()
+                .filter(l -> l.deleted() == null)
+                .map(LossEntry::id)
+                .collect(Collectors.toSet());
         var spread = new Spread(facts);
         var end = new PlacementSearch(facts, steps.tags);
         return facts.streams(f -> !told.contains(f.id()))

@@ -1,9 +1,6 @@
 package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.RouteLogin;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -20,16 +17,14 @@ import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.ServerCondition.Running;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.release.KnownReleases;
 import io.stretchc.release.Upgrades;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,8 +38,7 @@ final class ConvergePlan extends Transition {
     private final List<ServerName> leaving;
     private final SortedMap<ServerName, List<String>> kept = new TreeMap<>();
     private final List<SurvivingStream> streams;
-    /** What stays as it is, since nats-server does not change it. */
-    private final List<String> fixed = new ArrayList<>();
+    private final List<StreamEditPlanner> edits;
 
     ConvergePlan(Facts facts, Scenario.Converge scenario) {
         super(facts, scenario, ReturningServers.NONE, new TreeMap<>());
@@ -63,6 +57,8 @@ final class ConvergePlan extends Transition {
             natives.keySet().removeAll(leaving);
         }
         changed.forEach(m -> natives.put(m.name(), m.tags()));
+        edits = editPlanners();
+        steps.requireOldValues();
     }
 
     @Override
@@ -72,6 +68,7 @@ final class ConvergePlan extends Transition {
         if (refusals.isEmpty()) { // else these would only follow from it
             streams.forEach(this::stray);
             streams.forEach(this::place);
+            edits.forEach(edit -> refusals.addAll(edit.refusals()));
         }
     }
 
@@ -92,7 +89,7 @@ final class ConvergePlan extends Transition {
                 .sorted(Comparator.comparing(s -> !s.config().origins().isEmpty()))
                 .toList();
         missing.forEach(this::create);
-        streams.forEach(this::edit);
+        edits.forEach(edit -> edit.addTo(steps, losses, warnings));
         streams.stream().filter(f -> !stays(f) && !f.lost() && concerned(f)).forEach(this::bring);
         kept.forEach(this::giveUp);
         streams.stream().filter(this::stays).forEach(this::bring);
@@ -114,9 +111,7 @@ final class ConvergePlan extends Transition {
                 !part.partial(),
                 "All servers answer, and every stream has all of its replicas. Servers change one at a time. Several"
                         + " streams can move at the same time." + settings,
-                (part.partial() ? "This part of the cluster" : "The cluster")
-                        + " is what the topology declares"
-                        + (fixed.isEmpty() ? "." : ", except for this: " + String.join(" ", fixed)));
+                (part.partial() ? "This part of the cluster" : "The cluster") + " is what the topology declares.");
     }
 
     /** Servers that leave, those whose JetStream is off already, and arbiters of an evacuation that is over. */
@@ -301,97 +296,16 @@ final class ConvergePlan extends Transition {
                 exists, it cannot be restored.""", spec.name(), spec.account());
     }
 
-    /** Gives a stream its declared settings, except those that nats-server does not change. */
-    private void edit(SurvivingStream fate) {
-        StreamSpec spec = facts.wanted.of(fate.stream()).orElse(null);
-        if (spec == null || fate.gone() || !part.changes(fate.id())) {
-            return;
-        }
-        List<SettingChange> all =
-                StreamRequest.differences(fate.stream().config().json(), spec, List.of());
-        all.stream().filter(c -> !accepted(c)).forEach(c -> keeps(fate, c));
-        boolean mirror = all.stream().anyMatch(c -> StreamRequest.promotes(c) && !accepted(c));
-        List<SettingChange> changes = all.stream()
-                .filter(c -> accepted(c) && !(mirror && setting(c).equals("subjects"))) // a mirror has none
+    /** One planner for each declared stream that exists and may change. */
+    private List<StreamEditPlanner> editPlanners() {
+        var dropped = new HashMap<StreamId, List<String>>();
+        // DROPPED
+        return streams.stream()
+                .filter(stream -> !stream.gone() && part.changes(stream.id()))
+                .flatMap(stream -> facts.wanted.of(stream.stream()).stream()
+                        .map(spec -> new StreamEditPlanner(
+                                facts, stream, spec, dropped.getOrDefault(stream.id(), List.of()))))
                 .toList();
-        if (changes.isEmpty()) {
-            return;
-        }
-        long messages = fate.stream().most(StreamState.Copy::messages);
-        boolean discards = changes.stream().anyMatch(c -> StreamRequest.deletes(c, messages, fate.bytes()));
-        boolean spares = changes.stream()
-                .anyMatch(c -> messages > 0
-                        && setting(c).equals("retention")
-                        && c.after().equals("interest"));
-        boolean promoted = changes.stream().anyMatch(StreamRequest::promotes);
-        List<String> refused = fate.stream().config().subjects().stream()
-                .filter(old -> spec.config().subjects().stream().noneMatch(now -> covers(now, old)))
-                .toList();
-        Risk risk =
-                discards || spares || promoted ? Risk.IRREVERSIBLE : refused.isEmpty() ? Risk.SAFE : Risk.DISRUPTIVE;
-        steps.edit(
-                        fate,
-                        spec,
-                        changes.stream()
-                                .map(ConvergePlan::setting)
-                                .distinct()
-                                .sorted()
-                                .toList(),
-                        risk)
-                .because("By the topology, "
-                        + changes.stream().map(SettingChange::told).collect(Collectors.joining(", "))
-                        + "."
-                        + (discards ? " Messages beyond a lower limit are deleted at once." : "")
-                        + (spares ? " Messages that no consumer waits for are deleted." : "")
-                        + (promoted
-                                ? " The mirror becomes an ordinary stream, which takes no more messages from its"
-                                        + " origin. It cannot become a mirror again." + lacking(fate)
-                                : ""));
-        warn(
-                discards || spares,
-                "Messages of the %s that its new settings do not keep are deleted at once.",
-                fate.label());
-        warn(!refused.isEmpty(), """
-                The %s no longer takes all messages of %s: those that no other stream takes are not stored, and their
-                publishers get an error.""", fate.label(), refused);
-    }
-
-    private static String lacking(SurvivingStream mirror) {
-        long lag = mirror.stream().now().origins().stream()
-                .mapToLong(StreamState.Origin::lag)
-                .sum();
-        return lag == 0
-                ? ""
-                : " It lacks " + Quote.count(lag, "message")
-                        + " of its origin now: while the origin is alive, let it copy them first.";
-    }
-
-    private boolean accepted(SettingChange change) {
-        return StreamRequest.accepts(change, facts.version);
-    }
-
-    private static String setting(SettingChange change) {
-        return change.name().split("\\.", 2)[0];
-    }
-
-    private void keeps(SurvivingStream fate, SettingChange change) {
-        boolean later = StreamRequest.accepts(change, KnownReleases.newest());
-        String keeps = change.how() == SettingChange.How.ADDED ? "gets no" : "keeps its";
-        String which = later ? facts.version + " " : "";
-        String next = later
-                ? "Newer releases do: see `stretchc explain --versions`. Without an upgrade,"
-                : "For the declared one,";
-        fixed.add(Quote.text("""
-                The %s %s `%s`, which nats-server %sdoes not change. %s create a stream with another name, copy the messages
-                into it (`sources`), and then delete this one.""", fate.label(), keeps, setting(change), which, next));
-        warnings.add(fixed.get(fixed.size() - 1));
-    }
-
-    /** Returns whether each subject that matches the narrow one also matches the wide one. */
-    private static boolean covers(String wide, String narrow) {
-        return narrow.matches(Stream.of(wide.split("\\.", -1))
-                .map(t -> t.equals(">") ? ".+" : t.equals("*") ? "[^.>]+" : Pattern.quote(t))
-                .collect(Collectors.joining("\\.")));
     }
 
     /** Returns whether the stream keeps its placement. */

@@ -13,21 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The streams that copy from another stream of their account, as mirrors or by their sources. */
 final class CopyingStreams {
-    private static final Pattern NAME = Pattern.compile("\"name\":\"((?:[^\"\\\\]|\\\\.)*+)\"");
-
     private final Map<StreamId, Set<StreamState>> byOrigin = new HashMap<>();
 
     CopyingStreams(ClusterSnapshot snapshot) {
         for (StreamState s :
                 snapshot.streams().stream().filter(CopyingStreams::copies).toList()) {
-            Stream.concat(
-                            s.config().mirror().stream(),
-                            NAME.matcher(sources(s)).results().map(m -> m.group(1)))
+            Stream.concat(s.config().mirror().stream(), sources(s).stream())
                     .filter(origin -> !origin.equals(s.name()))
                     .forEach(origin -> byOrigin.computeIfAbsent(
                                     new StreamId(s.account(), origin), o -> new LinkedHashSet<>())
@@ -85,10 +80,8 @@ final class CopyingStreams {
         return streams.stream().filter(which).map(StreamState::name).toList();
     }
 
-    /** The part of its canonical JSON configuration from the sources on: no later key contains a name. */
-    static String sources(StreamState stream) {
-        String json = stream.config().json();
-        int begin = json.indexOf("\"sources\":[");
-        return begin < 0 ? "" : json.substring(begin);
+    /** The names of the streams that it sources. */
+    static List<String> sources(StreamState stream) {
+        return stream.config().sources();
     }
 }

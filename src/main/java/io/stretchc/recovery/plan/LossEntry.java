@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastSequence the last sequence of that copy; messages acknowledged after it may be lost
  * @param why the reason, as a sentence
  * @param backup the backup that it comes back from; null when there is none
+ * @param deleted the messages that a change of its settings deletes; null for every other entry
  */
 public record LossEntry(
         String account,
@@ -25,7 +26,28 @@ public record LossEntry(
         long messages,
         long lastSequence,
         @Key(mayBeEmpty = true) String why,
-        @Key(optional = true) @Nullable Backup backup) {
+        @Key(optional = true) @Nullable Backup backup,
+        @Key(optional = true) @Nullable Deletion deleted) {
+    /** An entry for a stream of which the plan itself deletes no message. */
+    public LossEntry(
+            String account,
+            String stream,
+            Fate fate,
+            List<ServerName> survivors,
+            long messages,
+            long lastSequence,
+            String why,
+            @Nullable Backup backup) {
+        this(account, stream, fate, survivors, messages, lastSequence, why, backup, null);
+    }
+
+    /**
+     * How many of the messages that were stored when the plan was made are deleted.
+     *
+     * @param upperBound whether the number is only the most that can be deleted
+     */
+    public record Deletion(long messages, boolean upperBound) {}
+
     /** An entry for a stream of which no server that answers has a copy. */
     static LossEntry gone(StreamId stream, int replicas, String why) {
         return new LossEntry(stream.account(), stream.name(), Fate.of(0, replicas), List.of(), 0, 0, why, null);
@@ -48,7 +70,7 @@ public record LossEntry(
     }
 
     private LossEntry with(String reason, @Nullable Backup from) {
-        return new LossEntry(account, stream, fate, survivors, messages, lastSequence, reason, from);
+        return new LossEntry(account, stream, fate, survivors, messages, lastSequence, reason, from, deleted);
     }
 
     /** The fates of a stream's copies. */
@@ -68,7 +90,9 @@ public record LossEntry(
         /** Nothing is lost, but the stream may be in fewer sites than before, and is lost with them. */
         FEWER_SITES,
         /** Nothing is lost, but the stream gets fewer replicas, as the topology declares. */
-        FEWER_REPLICAS;
+        FEWER_REPLICAS,
+        /** All replicas are alive, but the stream's new settings make nats-server delete messages. */
+        MESSAGES_DELETED;
 
         /** The fate of a stream of which so many members hold a copy and answer. */
         public static Fate of(int held, int members) {

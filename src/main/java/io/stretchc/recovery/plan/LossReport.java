@@ -1,11 +1,14 @@
 package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.StreamState.Copy;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Writes the entry of the loss report for a stream. */
 final class LossReport {
@@ -46,7 +49,7 @@ final class LossReport {
                 bridged
                         ? "The stream is out of reach until the site is back with its data."
                         : "No copy is left: the whole stream is lost, unless there is a backup.";
-            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS -> "Its only copy is alive.";
+            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED -> "Its only copy is alive.";
         };
     }
 
@@ -66,6 +69,33 @@ final class LossReport {
                 f.holders(),
                 (sites ? "Its replicas are in " + sitesBefore + " sites" : "It has " + f.replicas() + " replicas")
                         + " now. When this plan is done, " + then);
+    }
+
+    /** The entry for a stream of which these changes delete messages. */
+    static LossEntry deletion(SurvivingStream f, List<SettingChange> changes, long messages, long bytes) {
+        List<OptionalLong> counts = changes.stream()
+                .map(change -> StreamUpdateRules.deletedMessages(change, messages, bytes))
+                .toList();
+        long deleted =
+                counts.stream().mapToLong(count -> count.orElse(messages)).max().orElse(0);
+        boolean upperBound = counts.stream().anyMatch(OptionalLong::isEmpty);
+        String why = Quote.text(
+                """
+                Changing %s deletes %s of the %s stored now%s. Messages that arrive before `apply` may be deleted too.""",
+                changes.stream().map(SettingChange::name).toList(),
+                upperBound ? "up to " + deleted : String.valueOf(deleted),
+                Quote.count(messages, "message"),
+                upperBound ? " (an upper bound: only the server knows which of them are affected)" : "");
+        return new LossEntry(
+                f.account(),
+                f.name(),
+                LossEntry.Fate.MESSAGES_DELETED,
+                f.holders(),
+                messages,
+                f.lastSequence(),
+                why,
+                null,
+                new LossEntry.Deletion(deleted, upperBound));
     }
 
     /** The entry for a stream without a leader whose members lack messages of this copy. */

@@ -4,8 +4,11 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Copy;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
@@ -37,6 +40,7 @@ import io.stretchc.recovery.steps.StreamCondition.StreamOffPeer;
 import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
 import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
 import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamEditOptions;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
@@ -45,6 +49,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the steps of a plan, and knows what they do to streams. */
@@ -59,7 +64,9 @@ final class Steps extends ServerSteps {
     private static final Past NOTHING = new Past();
 
     private final Map<StreamId, Past> past = new HashMap<>();
-    private final Map<List<Object>, List<String>> notes = new HashMap<>();
+    private final Map<List<Object>, ManualUpdate> manualUpdates = new HashMap<>();
+    private final Map<StreamId, String> editedConfigs = new HashMap<>();
+    private boolean requiresOldValues;
     /** The streams that get another placement, with their new tags. */
     final List<Move> moves = new ArrayList<>();
 
@@ -73,6 +80,7 @@ final class Steps extends ServerSteps {
         private int replicas;
         private boolean shrinks;
         private @Nullable List<String> tags;
+        private @Nullable List<String> configuredTags;
         private final List<ServerName> left = new ArrayList<>(0);
     }
 
@@ -167,50 +175,66 @@ final class Steps extends ServerSteps {
     /** Moves a stream; by force if that gives up what only silent servers hold. */
     Draft move(SurvivingStream fate, List<String> tags, boolean force) {
         List<Condition> held = held(fate, null);
+        List<Condition> oldValue = oldValue(new StreamTagged(fate.id(), configuredTags(fate)));
         Past p = past(fate);
         p.moved = true;
+        p.configuredTags = tags;
         p.tags = tags.isEmpty() ? p.tags : tags;
         moves.add(new Move(fate, tags));
-        String has = fate.stream().config().json();
         Draft step = step("move", new MoveStream(fate.id(), tags))
                 .before(new MetaLed())
                 .before(held)
+                .before(oldValue)
                 .after(new StreamTagged(fate.id(), tags))
                 .risk(force ? Risk.IRREVERSIBLE : Risk.DISRUPTIVE, force ? null : "give it its old placement again");
-        if (tags.isEmpty() && !has.isEmpty()) { // no option removes tags
-            return step.by(ANSWER, hand.request(fate.id(), "UPDATE", StreamRequest.placed(has, tags, noted(fate))));
-        }
+        ManualUpdate manual = manualUpdate(fate);
+        List<String> options = tags.isEmpty() ? List.of("--tag=") : CliCommands.tags(tags);
         String cancel = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.";
-        return step.by(
-                !fate.moving()
-                        ? REPEAT
-                        : REPEAT
-                                + "; if the answer has the code 10124, an earlier move is not finished: cancel it with `"
-                                + hand.system("request", cancel + fate.account() + "." + fate.name(), "")
-                                + "`, and repeat the command",
-                hand.of(fate.id(), "edit -f", Lists.with(CliCommands.tags(tags), notes(fate))));
+        String expect = !fate.moving()
+                ? REPEAT
+                : REPEAT
+                        + "; if the answer has the code 10124, an earlier move is not finished: cancel it with `"
+                        + hand.system("request", cancel + fate.account() + "." + fate.name(), "")
+                        + "`, and repeat the command";
+        return step.by(expect + manual.remark(), hand.of(fate.id(), "edit -f", Lists.with(options, manual.options())));
+    }
+
+    /** From now on, each step that moves or scales a stream has the value that it replaces as a precondition. */
+    void requireOldValues() {
+        requiresOldValues = true;
+    }
+
+    private List<Condition> oldValue(Condition condition) {
+        return requiresOldValues ? List.of(condition) : List.of();
+    }
+
+    /** The sentence with the old and the new value, for the reason of a step that has the old one as a precondition. */
+    String describeChange(String setting, String before, String after) {
+        return requiresOldValues
+                ? " " + SettingChange.changed(setting, before, after).told() + "."
+                : "";
+    }
+
+    /** The tags in the configuration of a stream after the steps so far. */
+    List<String> configuredTags(SurvivingStream fate) {
+        return Objects.requireNonNullElse(of(fate.id()).configuredTags, fate.tags());
     }
 
     private boolean noted(SurvivingStream fate) {
         return StreamHome.noted(facts.places(fate), facts.version);
     }
 
-    /**
-     * The options that note what belongs to a stream after the steps so far; the command replaces all metadata. Streams without
-     * metadata that are alike have the same.
-     */
-    private List<String> notes(SurvivingStream fate) {
+    /** What {@code nats stream edit} needs to move or scale a stream. Streams without metadata that are alike share it. */
+    private ManualUpdate manualUpdate(SurvivingStream fate) {
         StreamConfig has = fate.stream().config();
-        if (has.json().isEmpty() || facts.places(fate)) {
-            return List.of();
+        String config = editedConfigs.getOrDefault(fate.id(), has.json());
+        if (config.isEmpty() || !noted(fate)) {
+            return ManualUpdate.keeping(config);
         }
-        Object own = has.json().contains("\"metadata\"") ? fate.id() : has.placementTags();
-        return notes.computeIfAbsent(
-                List.of(own, has.limit(StreamRequest.REPLICAS), placement(fate), replicas(fate)),
-                k -> StreamHome.metadata(has.json(), placement(fate), replicas(fate)).entrySet().stream()
-                        .filter(e -> noted(fate))
-                        .map(e -> "--metadata=" + e.getKey() + "=" + e.getValue())
-                        .toList());
+        Object own = config.contains("\"metadata\"") ? fate.id() : has.placementTags();
+        return manualUpdates.computeIfAbsent(
+                List.of(own, has.replicas(), ManualUpdate.keeping(config), placement(fate), replicas(fate)),
+                k -> ManualUpdate.recordingHome(config, placement(fate), replicas(fate)));
     }
 
     /**
@@ -222,13 +246,16 @@ final class Steps extends ServerSteps {
         List<Condition> held = held(fate, null);
         boolean force = fate.minority() && !dead.isEmpty();
         String undo = "scale it to " + replicas(fate) + " again";
+        List<Condition> oldValue = oldValue(new StreamScaled(fate.id(), replicas(fate)));
         past(fate).moved = true;
         past(fate).replicas = replicas;
         past(fate).shrinks |= replicas == 1;
+        ManualUpdate manual = manualUpdate(fate);
         return step("scale", new ScaleStream(fate.id(), replicas))
                 .before(new MetaLed())
                 .before(new KnownDead(dead))
                 .before(held)
+                .before(oldValue)
                 .after(new StreamScaled(fate.id(), replicas))
                 .within(dead.isEmpty() ? UPDATE : KNOWN_DEAD)
                 .risk(force ? Risk.IRREVERSIBLE : Risk.DISRUPTIVE, force ? null : undo)
@@ -237,8 +264,9 @@ final class Steps extends ServerSteps {
                                         ? ""
                                         : "before the command, wait until `nats server report jetstream` shows "
                                                 + Listing.all(dead) + " as offline; ")
-                                + REPEAT,
-                        hand.of(fate.id(), "edit -f --replicas=" + replicas, notes(fate)));
+                                + REPEAT
+                                + manual.remark(),
+                        hand.of(fate.id(), "edit -f --replicas=" + replicas, manual.options()));
     }
 
     /** Replaces one member of a stream and of its consumers by another server; the data of the others is not changed. */
@@ -357,17 +385,30 @@ final class Steps extends ServerSteps {
                 .before(new MetaLed())
                 .after(new StreamWhole(stream, spec.replicas(), 0))
                 .risk(Risk.SAFE, "delete it, if nothing was written to it yet")
-                .by(ANSWER, hand.request(stream, "CREATE", StreamRequest.of(spec, tags)));
+                .by(ANSWER, hand.create(stream, StreamRequest.of(spec, tags)));
     }
 
-    /** Changes settings that are neither the placement nor the number of replicas. */
-    Draft edit(SurvivingStream fate, StreamSpec spec, List<String> settings, Risk risk) {
-        String edited = StreamRequest.edited(fate.stream().config().json(), spec, settings);
-        return step("edit", new EditStream(fate.id(), settings))
+    /**
+     * Changes settings that are neither the placement nor the number of replicas.
+     *
+     * @param undo how to undo it; null if that is not possible
+     */
+    Draft edit(SurvivingStream fate, List<StreamSettingChange> changes, Risk risk, @Nullable String undo) {
+        String edited = StreamEdit.apply(fate.stream().config().json(), changes);
+        editedConfigs.put(fate.id(), edited);
+        Draft step = step("edit", EditStream.of(fate.id(), changes))
                 .before(new MetaLed())
                 .after(whole(fate, 0))
-                .risk(risk, settings.contains(StreamRequest.MIRROR) ? null : "give it its former settings again")
-                .by(ANSWER, hand.request(fate.id(), "UPDATE", edited));
+                .risk(risk, undo);
+        Optional<List<String>> options = StreamEditOptions.of(changes);
+        if (options.isEmpty()) {
+            return step.by(ManualUpdate.inEditor(hand.of(fate.id(), "edit --interactive"), changes));
+        }
+        List<String> all =
+                Lists.with(options.get(), ManualUpdate.keeping(edited).options());
+        return step.by(
+                "the command lists these changes and no others",
+                hand.of(fate.id(), "edit -f", all.stream().distinct().toList()));
     }
 
     Draft restore(RestoreStream action) {

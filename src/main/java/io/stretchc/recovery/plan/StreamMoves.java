@@ -65,7 +65,9 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
     /** Moves a stream to servers with these tags. */
     void move(SurvivingStream fate, List<String> tags, String why) {
         List<ServerName> on = steps.placed(fate) ? homes.candidates(steps.placement(fate)) : fate.members();
-        steps.move(fate, tags, false).because(why);
+        String values = steps.describeChange(
+                "placement.tags", String.join(", ", steps.configuredTags(fate)), String.join(", ", tags));
+        steps.move(fate, tags, false).because(why + values);
         steps.awaitStream(fate, homes.leaving(on, tags), 0).because(WHOLE);
     }
 
@@ -96,7 +98,9 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
     /** The same, by which the stream leaves these servers. */
     void scale(SurvivingStream fate, int replicas, List<ServerName> off, String why) {
         boolean grows = steps.replicas(fate) == 1 && replicas > 1;
-        steps.scale(fate, replicas, facts.silent(off)).because(why);
+        String values =
+                steps.describeChange("replicas", String.valueOf(steps.replicas(fate)), String.valueOf(replicas));
+        steps.scale(fate, replicas, facts.silent(off)).because(why + values);
         steps.awaitStream(fate, off, 0).because(WHOLE);
         if (grows
                 && CopyingStreams.copies(fate.stream())

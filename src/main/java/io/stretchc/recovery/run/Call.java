@@ -19,8 +19,18 @@ public record Call(String detail, Duration again, Making making) {
      * The answer to a call. It is never trusted: what must hold after the step is observed.
      *
      * @param passing whether another attempt may succeed
+     * @param refusal whether the call was not made because the plan is stale, which ends the run as refused
      */
-    public record Reply(boolean good, boolean passing, String text) {
+    public record Reply(boolean good, boolean passing, String text, boolean refusal) {
+        /** A reply that is no refusal. */
+        public Reply(boolean good, boolean passing, String text) {
+            this(good, passing, text, false);
+        }
+
+        static Reply refused(String text) {
+            return new Reply(false, false, text, true);
+        }
+
         /** Also for a request that may have been carried out: its result is looked for, as after a success. */
         public static Reply good(String text) {
             return new Reply(true, true, text);

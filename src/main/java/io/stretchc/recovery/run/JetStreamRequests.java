@@ -70,9 +70,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * The calls that actions make, for the version that runs. An action that only waits makes none.
@@ -102,6 +100,10 @@ record JetStreamRequests(
 
     private JetStreamAnswers answers() {
         return new JetStreamAnswers(cluster);
+    }
+
+    private StreamUpdater updater() {
+        return new StreamUpdater(answers(), seen);
     }
 
     LeaderRequests leaders() {
@@ -169,7 +171,7 @@ record JetStreamRequests(
                 .filter(s -> s.now().leader() == null
                         && s.members().stream().filter(this::answers).count()
                                 >= Quorum.of(s.members().size()))
-                .flatMap(s -> update(stream, "as it is", has -> has, answer -> Optional.empty()));
+                .flatMap(s -> updater().update(stream, "as it is", has -> has));
     }
 
     private boolean answers(Member member) {
@@ -412,11 +414,11 @@ record JetStreamRequests(
     public Optional<Call> moveStream(MoveStream action) {
         StreamId id = action.stream();
         String cancel = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE." + id.account() + "." + id.name();
-        return update(
+        return updater()
+                .update(
                         id,
                         "placement " + Quote.all(action.tags()),
-                        has -> StreamRequest.placed(has, action.tags(), noted(id)),
-                        answer -> Optional.empty())
+                        has -> StreamRequest.placed(has, action.tags(), noted(id)))
                 .map(update -> new Call(update.detail(), update.again(), () -> {
                     Reply reply = update.making().make();
                     boolean back = MOVING.matcher(reply.text()).matches()
@@ -433,37 +435,16 @@ record JetStreamRequests(
 
     @Override
     public Optional<Call> scaleStream(ScaleStream action) {
-        return update(
-                action.stream(),
-                "replicas " + action.replicas(),
-                has -> StreamRequest.scaled(has, action.replicas(), noted(action.stream())),
-                answer -> Optional.empty());
+        return updater()
+                .update(
+                        action.stream(),
+                        "replicas " + action.replicas(),
+                        has -> StreamRequest.scaled(has, action.replicas(), noted(action.stream())));
     }
 
     private boolean noted(StreamId stream) {
         return StreamHome.noted(
                 declared(stream).filter(s -> s.placement() != null).isPresent(), version);
-    }
-
-    /**
-     * Sends the configuration that the stream has, with one change.
-     *
-     * @param undone finds an error in an answer that has none by itself
-     */
-    private Optional<Call> update(
-            StreamId id, String what, UnaryOperator<String> change, Function<String, Optional<String>> undone) {
-        return id.in(seen).map(stream -> {
-            String config = change.apply(stream.config().json());
-            String subject = "$JS.API.STREAM.UPDATE." + id.name();
-            return new Call(subject + " " + what, SOON.multipliedBy(4), () -> {
-                ClusterQuery.Reply reply = answers().in(id.account()).ask(subject, config, UPDATE);
-                Optional<String> fault = JetStreamAnswers.fault(reply, UPDATE);
-                return reply(
-                        fault.isEmpty() && reply instanceof ClusterQuery.Reply.Answer answer
-                                ? undone.apply(answer.text())
-                                : fault);
-            });
-        });
     }
 
     /**
@@ -520,27 +501,7 @@ record JetStreamRequests(
 
     @Override
     public Optional<Call> editStream(EditStream action) {
-        return declared(action.stream())
-                .flatMap(spec -> update(
-                        action.stream(),
-                        String.join(" ", action.settings()),
-                        has -> StreamRequest.edited(has, spec, action.settings()),
-                        answer -> kept(answer, spec, action.settings())));
-    }
-
-    /** The error if a server answers without one, and still has other settings than it was sent. */
-    private static Optional<String> kept(String answer, StreamSpec spec, List<String> settings) {
-        JsonNode now = tree(answer).path("config");
-        List<String> kept = !now.isObject()
-                ? List.of()
-                : StreamRequest.differences(now.toString(), spec, List.of()).stream()
-                        .map(c -> c.name().split("\\.", 2)[0])
-                        .filter(settings::contains)
-                        .distinct()
-                        .toList();
-        return kept.isEmpty()
-                ? Optional.empty()
-                : Optional.of("The server answered without an error, but did not change " + Quote.all(kept) + ".");
+        return declared(action.stream()).flatMap(spec -> updater().edit(action, spec));
     }
 
     @Override

@@ -3,10 +3,12 @@ package io.stretchc.recovery.run;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction.EditStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,7 +104,7 @@ public final class Staleness {
     private static Map<String, LossEntry> byStream(Plan plan) {
         var losses = new LinkedHashMap<String, LossEntry>();
         plan.losses().stream()
-                .filter(l -> !l.fate().weaker())
+                .filter(l -> !l.fate().weaker() && l.deleted() == null)
                 .forEach(l -> losses.put(l.account() + "/" + l.stream(), l));
         return losses;
     }
@@ -112,7 +114,9 @@ public final class Staleness {
         Map<String, Step> after = byId(now);
         after.forEach((id, step) -> {
             Step old = before.get(id);
-            if (old == null) {
+            if (step.action() instanceof EditStream edit) {
+                compareEdits(old, step, edit, found);
+            } else if (old == null) {
                 found.add("there is a new step, " + Quote.of(id));
             } else if (!old.action().equals(step.action())) {
                 found.add("the step " + Quote.of(id) + " does something else");
@@ -131,6 +135,27 @@ public final class Staleness {
                     .findFirst()
                     .ifPresent(id -> found.add("the step " + Quote.of(id) + " now comes before others"));
         }
+    }
+
+    /** An edit that has less to do than the approved one is not stale: some of its values are at their target already. */
+    private static void compareEdits(@Nullable Step approved, Step now, EditStream edit, List<String> found) {
+        EditStream planned = approved != null && approved.action() instanceof EditStream action ? action : null;
+        List<String> unplanned = edit.changes().stream()
+                .filter(change -> planned == null || !includes(planned, change))
+                .map(StreamSettingChange::describeOldValue)
+                .toList();
+        if (!unplanned.isEmpty()) {
+            found.add("in the stream " + Quote.of(edit.stream().path()) + ", " + String.join(", ", unplanned)
+                    + ", which the plan does not expect");
+        } else if (approved != null && now.risk().compareTo(approved.risk()) > 0) {
+            found.add("the step " + Quote.of(now.id()) + " is now " + word(now) + " instead of " + word(approved));
+        }
+    }
+
+    private static boolean includes(EditStream planned, StreamSettingChange change) {
+        return planned.changes().isEmpty()
+                ? planned.settings().contains(change.field())
+                : planned.changes().stream().anyMatch(other -> other.setting().equals(change.setting()));
     }
 
     private static String word(Step step) {

@@ -108,6 +108,9 @@ final class StepCalls {
         }
         reply = null;
         good = answer.good();
+        if (answer.refusal()) {
+            throw ApplyFailure.refused("%s", answer.text());
+        }
         next = run.pace().nanos() + pause(last, answer);
         if (good) {
             run.answered(step, answer.text());

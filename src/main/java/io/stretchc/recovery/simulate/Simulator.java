@@ -20,7 +20,10 @@ public final class Simulator {
      * @return all laws that are broken, with the step and a counterexample; of streams that are alike, one is named. Steps after one that fails are not checked
      */
     public static Proof prove(World start, Plan plan) {
-        return prove(start, plan.steps(), plan.losses(), plan.scenario());
+        // messages that new limits delete are no lost replicas, and excuse none
+        List<LossEntry> losses =
+                plan.losses().stream().filter(loss -> loss.deleted() == null).toList();
+        return prove(start, plan.steps(), losses, plan.scenario());
     }
 
     static Proof prove(World start, List<Step> plan, List<LossEntry> losses, Scenario scenario) {

@@ -18,11 +18,15 @@ import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A change of one stream, or a wait for it. */
@@ -66,12 +70,57 @@ public sealed interface StreamAction extends Action {
      * Gives a stream settings that the topology declares for it ({@code STREAM.UPDATE}). Its placement and its number of replicas
      * stay. No condition is about these settings, so that the step is always called.
      *
-     * @param settings the settings as the JetStream API calls them, such as {@code max_age}
+     * @param settings the fields of the JetStream API that change, such as {@code max_age}
+     * @param changes each value that changes. The old value is a precondition. Plans of older releases have none: their step
+     * takes the new values from the topology
      */
     @Traits(CALLED_IN_ANY_CASE)
-    @ByCommands(REQUEST)
     @Said("Change {settings} of {stream}")
-    record EditStream(StreamId stream, List<String> settings) implements StreamAction {}
+    record EditStream(
+            StreamId stream,
+            List<String> settings,
+            @Key(optional = true) List<StreamSettingChange> changes) implements StreamAction {
+        /** A step without recorded values. */
+        public EditStream(StreamId stream, List<String> settings) {
+            this(stream, settings, List.of());
+        }
+
+        /** The step that makes these changes. */
+        public static EditStream of(StreamId stream, List<StreamSettingChange> changes) {
+            List<String> fields = changes.stream()
+                    .map(StreamSettingChange::field)
+                    .distinct()
+                    .sorted()
+                    .toList();
+            return new EditStream(stream, fields, changes);
+        }
+
+        /** No command if {@code nats stream edit} has no option for one of the changes. */
+        @Override
+        public List<NatsCommand> commands() {
+            if (changes.isEmpty()) {
+                return List.of(REQUEST);
+            }
+            return StreamEditOptions.of(changes).isPresent() ? List.of(EDIT) : List.of();
+        }
+
+        /** The old values, as a sentence without a full stop; empty if the step has none. */
+        public Optional<String> precondition() {
+            String values =
+                    changes.stream().map(StreamSettingChange::describeOldValue).collect(Collectors.joining(", "));
+            return changes.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("in the stream " + Quote.of(stream.path()) + ", " + values);
+        }
+
+        /** Describes each value of a configuration that is neither the old nor the new one. */
+        public List<String> conflictsIn(String config) {
+            return changes.stream()
+                    .flatMap(change -> change.conflictIn(config).stream())
+                    .map(conflict -> "in the stream " + Quote.of(stream.path()) + ", " + conflict)
+                    .toList();
+        }
+    }
 
     /**
      * Waits until a stream has a leader, its replicas, all current, and no fewer messages than were recorded.

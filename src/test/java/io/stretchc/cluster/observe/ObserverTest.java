@@ -3,6 +3,7 @@ package io.stretchc.cluster.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Gap;
@@ -12,6 +13,9 @@ import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -89,12 +93,16 @@ final class ObserverTest {
     }
 
     @Test
-    void whatLooksLikeASecretStaysOut() throws QueryFault {
+    void whatLooksLikeASecretIsKeptForUpdatesAndRedactedInTheFile() throws QueryFault, IOException {
         ClusterSnapshot snapshot =
                 Snapshots.of(new World(List.of(ping("a")), Map.of("Na", jsz("a", "a", stream("a", "b", 1)))));
 
-        assertThat(snapshot.streams().get(0).config().json())
-                .isEqualTo("{\"metadata\":{\"token\":\"(a secret, not shown)\"},\"num_replicas\":2}");
+        var file = new ByteArrayOutputStream();
+        new SnapshotCodec().write(snapshot, file);
+
+        assertThat(snapshot.streams().get(0).config().json()).doesNotContain("not shown");
+        assertThat(file.toString(StandardCharsets.UTF_8))
+                .contains("{\"metadata\":{\"token\":\"(a secret, not shown)\"},\"num_replicas\":2}");
         assertThat(snapshot.gaps()).extracting(Gap::subject).contains("stream A/S");
     }
 

@@ -64,7 +64,7 @@ class StreamRequestTest {
                         + "'allow_rollup_hdrs':true,'allow_direct':true,'mirror_direct':false,'consumer_limits':{}}")
                 .replace('\'', '"');
 
-        assertThat(StreamRequest.differences(has, spec("  - { " + bucket + ", account: APP, replicas: 3 }"), List.of()))
+        assertThat(StreamEdit.changes(has, spec("  - { " + bucket + ", account: APP, replicas: 3 }"), List.of()))
                 .isEmpty();
     }
 

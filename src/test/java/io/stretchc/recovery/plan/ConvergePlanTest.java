@@ -122,12 +122,13 @@ class ConvergePlanTest {
 
         assertThat(edit.risk()).isEqualTo(Risk.IRREVERSIBLE);
         assertThat(edit.reason())
-                .isEqualTo(
-                        "By the topology, `max_age` is new: `1h`. Messages beyond a lower limit are deleted at once.");
+                .startsWith(
+                        "By the topology, `max_age` is new: `1h`. Changing `max_age` deletes up to 5 of the 5 messages");
+        assertThat(edit.undo()).isNull();
         assertThat(edit.byHand().commands())
                 .singleElement()
                 .asString()
-                .contains("STREAM.UPDATE.foo", "\"max_age\":3600000000000");
+                .startsWith("nats stream edit -f --max-age=3600s ");
     }
 
     /** `foo` holds 5 messages of 50 bytes in all, and has no limits. */
@@ -257,12 +258,14 @@ class ConvergePlanTest {
     }
 
     @Test
-    void aSettingThatNoServerChangesStaysAndIsNamed() {
+    void aSettingThatNoServerChangesIsRefused() {
         World world = ChangedTopology.cluster("2.12.15");
         world.stream("foo").storage = "memory";
 
-        assertThat(LostSite.planned(ChangedTopology.result(world, "", "")).warnings())
-                .anyMatch(w -> w.contains("The stream `foo` of `APP` keeps its `storage`"));
+        assertThat(LostSite.refused(ChangedTopology.result(world, "", "")))
+                .singleElement()
+                .satisfies(
+                        refusal -> assertThat(refusal.sentence()).contains("`APP/foo`", "`storage` `memory` → `file`"));
     }
 
     @ParameterizedTest
@@ -280,15 +283,16 @@ class ConvergePlanTest {
         world.stream("moves").more = has;
         world.stream("moves").subjects = has.contains("mirror") ? List.of() : world.stream("moves").subjects;
 
-        Plan plan = LostSite.planned(ChangedTopology.result(world, "", ""));
+        PlanResult result = ChangedTopology.result(world, "", "");
 
-        assertThat(plan.steps().stream()
-                        .filter(s -> s.id().text().equals("edit-APP-moves"))
-                        .map(s -> ((EditStream) s.action()).settings()))
-                .isEqualTo(changed == null ? List.of() : List.of(List.of(changed.split(", ", -1))));
-        assertThat(plan.warnings().stream()
-                        .anyMatch(w -> w.contains("which nats-server " + version + " does not change")))
-                .isEqualTo(changed == null);
+        if (changed == null) {
+            assertThat(LostSite.refused(result))
+                    .anyMatch(r -> r.sentence().contains("nats-server " + version + " does not make"));
+        } else {
+            var edit = (EditStream)
+                    step(LostSite.planned(result).steps(), "edit-APP-moves").action();
+            assertThat(edit.settings()).containsExactly(changed.split(", ", -1));
+        }
     }
 
     @Test
@@ -311,7 +315,7 @@ class ConvergePlanTest {
             quoteCharacter = '`',
             value = {
                 "copies | `` | true",
-                "copies | ,\"mirror\":{\"filter_subject\":\"a\",\"name\":\"moves\"} | false",
+                "copies | ,\"mirror\":{\"consumer\":{\"name\":\"feed\"},\"name\":\"moves\"} | false",
                 "copies | ,\"mirror\":{\"name\":\"foo\"} | true",
                 "moves | ,\"mirror\":{\"name\":\"foo\"} | true",
                 "moves | `` | false",
@@ -325,7 +329,7 @@ class ConvergePlanTest {
         copies.more = ",\"mirror\":{\"name\":\"moves\"}";
         world.with("copies", copies).stream(name).more = has;
         ClusterSnapshot seen = world.look();
-        Plan plan = LostSite.planned(ChangedTopology.result(world, "", ""));
+        PlanResult result = ChangedTopology.result(world, "", "");
 
         var verify =
                 Invariants.judge(new Evidence(ChangedTopology.TOPOLOGY, seen, null, null, Configurations.UNKNOWN))
@@ -337,11 +341,11 @@ class ConvergePlanTest {
                 .filter(t -> t.reason() == io.stretchc.cluster.status.ProblemKind.CONFIG_DIFFERS
                         && t.stream().equals(name))
                 .map(Problem::text);
-        var planned = Stream.concat(
-                plan.warnings().stream().filter(w -> w.contains("`" + name + "` of `APP`")),
-                plan.steps().stream()
+        var planned = result instanceof PlanResult.Refused refused
+                ? refused.reasons().stream().map(Refusal::sentence).filter(s -> s.contains("`APP/" + name + "`"))
+                : LostSite.planned(result).steps().stream()
                         .filter(s -> s.id().text().equals("edit-APP-" + name))
-                        .map(Step::reason));
+                        .map(Step::reason);
 
         assertThat(List.of(verify, status, planned))
                 .allSatisfy(told ->
@@ -448,12 +452,19 @@ class ConvergePlanTest {
                 "us_9 | | Nothing: no stream is affected.",
                 " | APP/copies | Nothing: every stream stays on its servers.",
                 " | APP/moves | Nothing: a stream leaves a server only when others hold all of its messages.",
-                "us_3 | APP/foo | Messages that the new settings of streams do not keep: nats-server deletes them at once.",
             })
     void whatMayBeLost(@Nullable String servers, @Nullable String streams, String loss) {
         Plan plan = LostSite.planned(ChangedTopology.part(ChangedTopology.cluster("2.12.15"), servers, streams));
 
         assertThat(MarkdownPlan.render(new PlanView(plan, "", ""))).contains("## What may be lost\n\n" + loss);
+    }
+
+    @Test
+    void deletedMessagesAreInTheLossReport() {
+        Plan plan = LostSite.planned(ChangedTopology.part(ChangedTopology.cluster("2.12.15"), "us_3", "APP/foo"));
+
+        assertThat(plan.losses()).extracting(LossEntry::deleted).contains(new LossEntry.Deletion(5, true));
+        assertThat(MarkdownPlan.render(new PlanView(plan, "", ""))).contains("| messages deleted |", "an upper bound");
     }
 
     /** A part of a change leaves the rest of the cluster as it is, and the laws hold for it as well. */

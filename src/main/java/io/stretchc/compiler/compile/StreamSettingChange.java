@@ -1,0 +1,132 @@
+package io.stretchc.compiler.compile;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.compiler.compile.SettingChange.How;
+import io.stretchc.language.diag.JsonRedaction;
+import io.stretchc.language.diag.Quote;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.json.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * One value of a stream that an update changes.
+ *
+ * @param setting a field of the JetStream API, {@code metadata.KEY} or {@code sources.NAME}
+ * @param before the old value as JSON, redacted if it looks like a secret; empty if the setting is absent
+ * @param after the new value as JSON; empty if the setting is removed
+ */
+public record StreamSettingChange(
+        String setting,
+        @Key(mayBeEmpty = true) String before,
+        @Key(mayBeEmpty = true) String after) {
+    private static final Set<String> BLOCKS =
+            Set.of(StreamRequest.MIRROR, StreamSettings.SOURCES, "republish", "subject_transform");
+
+    static StreamSettingChange of(String setting, JsonNode before, JsonNode after) {
+        return new StreamSettingChange(setting, json(redacted(setting, before)), json(after));
+    }
+
+    /** The field of the JetStream API that holds the setting. */
+    public String field() {
+        return StreamSettings.field(setting);
+    }
+
+    /** The new value; a missing node if the setting is removed. */
+    public JsonNode newValue() {
+        return JsonText.tree(after);
+    }
+
+    /** Returns whether a configuration has the new value. */
+    public boolean isAppliedIn(String config) {
+        return StreamSettings.equivalent(setting, new StreamSettings(config).get(setting), newValue());
+    }
+
+    /**
+     * Describes the value of a configuration that has neither the old nor the new one; empty otherwise. A redacted old value
+     * matches every value that would be redacted.
+     */
+    public Optional<String> conflictIn(String config) {
+        JsonNode current = redacted(setting, new StreamSettings(config).get(setting));
+        JsonNode expected = JsonText.tree(before);
+        if (isAppliedIn(config) || StreamSettings.equivalent(setting, current, expected)) {
+            return Optional.empty();
+        }
+        return Optional.of(Quote.of(setting) + " is " + quoted(current) + ", but the plan changes it from "
+                + quoted(expected) + " to " + quoted(newValue()));
+    }
+
+    /** The old value as a statement, such as {@code `max_age` is `1h`}. */
+    public String describeOldValue() {
+        return Quote.of(setting) + " is " + quoted(JsonText.tree(before));
+    }
+
+    /** The change as {@code diff} reports it: one entry for each field that differs within a source or another block. */
+    public List<SettingChange> details() {
+        JsonNode old = JsonText.tree(before);
+        JsonNode wanted = newValue();
+        String kind = field().equals(StreamSettings.SOURCES) ? StreamSettings.SOURCES + ".*" : setting;
+        if (!BLOCKS.contains(field()) || !old.isObject() || !wanted.isObject()) {
+            return List.of(detail(setting, kind, old, wanted));
+        }
+        var names = new TreeSet<String>();
+        old.fieldNames().forEachRemaining(names::add);
+        wanted.fieldNames().forEachRemaining(names::add);
+        return names.stream()
+                .filter(name -> !StreamSettings.equivalent(name, old.path(name), wanted.path(name)))
+                .map(name -> detail(setting + "." + name, kind + "." + name, old.path(name), wanted.path(name)))
+                .toList();
+    }
+
+    private static SettingChange detail(String name, String kind, JsonNode old, JsonNode wanted) {
+        if (old.isArray() && wanted.isArray()) {
+            return new SettingChange(name, kind, How.CHANGED, itemsOnlyIn(old, wanted), itemsOnlyIn(wanted, old));
+        }
+        return new SettingChange(name, kind, how(old, wanted), text(old), text(wanted));
+    }
+
+    private static How how(JsonNode old, JsonNode wanted) {
+        if (old.isMissingNode()) {
+            return How.ADDED;
+        }
+        if (wanted.isMissingNode()) {
+            return How.REMOVED;
+        }
+        if (old.isNumber() && wanted.isNumber()) {
+            return wanted.asLong() > old.asLong() ? How.RAISED : How.LOWERED;
+        }
+        return How.CHANGED;
+    }
+
+    private static String itemsOnlyIn(JsonNode list, JsonNode other) {
+        return list.valueStream()
+                .filter(item -> other.valueStream().noneMatch(o -> StreamSettings.equivalent("", item, o)))
+                .map(StreamSettingChange::text)
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    private String quoted(JsonNode value) {
+        return value.isMissingNode()
+                ? "not set"
+                : Quote.of(SettingChange.changed(setting, "", "").written(text(value)));
+    }
+
+    private static String text(JsonNode value) {
+        if (value.isArray()) {
+            return value.valueStream().map(StreamSettingChange::text).collect(Collectors.joining(", "));
+        }
+        return value.isObject() ? json(value) : value.asText();
+    }
+
+    private static JsonNode redacted(String setting, JsonNode value) {
+        return JsonRedaction.redact(StreamSettings.key(setting), value);
+    }
+
+    private static String json(JsonNode value) {
+        return value.isMissingNode() ? "" : JsonText.line(value);
+    }
+}

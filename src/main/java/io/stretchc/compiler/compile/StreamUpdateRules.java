@@ -1,0 +1,138 @@
+package io.stretchc.compiler.compile;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.language.diag.Quote;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What {@code STREAM.UPDATE} accepts, and what it does to the messages of a stream. */
+public final class StreamUpdateRules {
+    private static final List<String> RETENTION_LIMITS =
+            List.of("max_age", "max_bytes", "max_msgs", "max_msgs_per_subject");
+
+    /** Flags that nats-server never switches off again. */
+    private static final List<String> PERMANENT_FLAGS = List.of("deny_delete", "deny_purge");
+
+    /** Settings that nats-server overrides on a sealed stream. */
+    private static final List<String> FIXED_WHEN_SEALED = List.of("max_age", "discard", "allow_rollup_hdrs");
+
+    /** Settings that nats-server refuses together. A setting counts when it is not at its default. */
+    private static final List<List<String>> EXCLUSIVE = List.of(
+            List.of("deny_purge", "allow_rollup_hdrs"),
+            List.of("discard", "allow_msg_counter"),
+            List.of("retention", "allow_msg_counter"),
+            List.of("discard", "allow_msg_schedules"),
+            List.of(StreamSettings.SOURCES, "allow_msg_schedules"));
+
+    /** Settings, each followed by one that it needs. */
+    private static final List<List<String>> DEPENDENT = List.of(
+            List.of("discard_new_per_subject", "discard"),
+            List.of("discard_new_per_subject", "max_msgs_per_subject"),
+            List.of("subject_delete_marker_ttl", "allow_rollup_hdrs"),
+            List.of("allow_msg_schedules", "allow_rollup_hdrs"));
+
+    private StreamUpdateRules() {}
+
+    /** Returns whether this version makes the change to an existing stream. */
+    public static boolean accepts(SettingChange change, ServerVersion version) {
+        return switch (StreamSettings.field(change.name())) {
+            case "storage", "first_seq" -> false;
+            case "deny_delete", "deny_purge" -> change.after().equals("true");
+            case "retention" ->
+                ServerFact.RETENTION_CHANGES.isTrueFor(version)
+                        && !change.before().equals("workqueue")
+                        && !change.after().equals("workqueue");
+            case StreamRequest.MIRROR -> promotesMirror(change) && ServerFact.MIRRORS_PROMOTED.isTrueFor(version);
+            case "max_consumers" -> ServerFact.CONSUMER_LIMIT_CHANGES.isTrueFor(version);
+            case "republish" -> ServerFact.REPUBLISH_CHANGES.isTrueFor(version);
+            default -> true;
+        };
+    }
+
+    /** The reasons why the changes do not fit the settings that the stream keeps, as clauses; empty if they fit. */
+    public static List<String> incompatibilities(String config, List<StreamSettingChange> changes) {
+        var result = new StreamSettings(StreamEdit.apply(config, changes));
+        Set<String> changed = changes.stream().map(StreamSettingChange::field).collect(Collectors.toSet());
+        var reasons = new ArrayList<String>();
+        if (result.has("sealed")) {
+            FIXED_WHEN_SEALED.stream()
+                    .filter(changed::contains)
+                    .forEach(setting -> reasons.add(Quote.of(setting) + " of a sealed stream cannot change"));
+        }
+        for (List<String> pair : EXCLUSIVE) {
+            if (!Collections.disjoint(pair, changed) && isSet(result, pair.get(0)) && isSet(result, pair.get(1))) {
+                reasons.add(
+                        describe(result, pair.get(0)) + " cannot be combined with " + describe(result, pair.get(1)));
+            }
+        }
+        for (List<String> pair : DEPENDENT) {
+            if (!Collections.disjoint(pair, changed) && isSet(result, pair.get(0)) && !isSet(result, pair.get(1))) {
+                reasons.add(describe(result, pair.get(0)) + " does not allow the default of " + Quote.of(pair.get(1)));
+            }
+        }
+        return reasons;
+    }
+
+    private static boolean isSet(StreamSettings settings, String field) {
+        return field.equals(StreamSettings.SOURCES) ? !settings.sourceSettings().isEmpty() : settings.has(field);
+    }
+
+    private static String describe(StreamSettings settings, String field) {
+        JsonNode value = settings.get(field);
+        return Quote.of(value.isTextual() || value.isBoolean() ? field + ": " + value.asText() : field);
+    }
+
+    /** Returns whether the change makes a mirror an ordinary stream. */
+    public static boolean promotesMirror(SettingChange change) {
+        return change.name().equals(StreamRequest.MIRROR) && change.how() == SettingChange.How.REMOVED;
+    }
+
+    /** Returns whether no later update can take the change back. */
+    public static boolean isPermanent(SettingChange change) {
+        return promotesMirror(change) || PERMANENT_FLAGS.contains(change.name());
+    }
+
+    /**
+     * Returns whether the change may make nats-server delete messages at once. A limit of messages or bytes is safe only at
+     * twice what the stream holds, since more arrives before the change is made. The ages and subjects of the messages, and
+     * what consumers have acknowledged, are unknown.
+     */
+    public static boolean mayDeleteMessages(SettingChange change, long messages, long bytes) {
+        if (messages == 0) {
+            return false;
+        }
+        if (change.name().equals("retention")) {
+            return change.after().equals("interest");
+        }
+        if (!RETENTION_LIMITS.contains(change.name())) {
+            return false;
+        }
+        long held = switch (change.name()) {
+            case "max_msgs" -> messages;
+            case "max_bytes" -> bytes;
+            default -> Long.MAX_VALUE;
+        };
+        long newLimit = limit(change.after());
+        return newLimit < limit(change.before()) && newLimit / 2 < held;
+    }
+
+    /** The number of messages that such a change deletes of those stored now; empty if only the server can tell. */
+    public static OptionalLong deletedMessages(SettingChange change, long messages, long bytes) {
+        if (change.name().equals("max_msgs")) {
+            return OptionalLong.of(Math.max(0, messages - limit(change.after())));
+        }
+        boolean fits = change.name().equals("max_bytes") && bytes <= limit(change.after());
+        return fits ? OptionalLong.of(0) : OptionalLong.empty();
+    }
+
+    private static long limit(String value) {
+        long number = value.isEmpty() ? 0 : Long.parseLong(value);
+        return number <= 0 ? Long.MAX_VALUE : number;
+    }
+}

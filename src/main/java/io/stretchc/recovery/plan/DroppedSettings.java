@@ -1,0 +1,30 @@
+package io.stretchc.recovery.plan;
+
+import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+
+/**
+ * The settings of a stream that the previous topology declared and the new one omits. A plan returns them to their defaults,
+ * whereas it leaves alone what neither topology declares.
+ */
+public record DroppedSettings(StreamId stream, List<String> settings) {
+    /** Finds them for all streams that both topologies declare. */
+    public static List<DroppedSettings> between(ResolvedTopology before, ResolvedTopology after) {
+        var previous = new HashMap<StreamId, StreamSpec>();
+        before.source().streams().forEach(spec -> previous.put(StreamId.of(spec), spec));
+        var found = new ArrayList<DroppedSettings>();
+        for (StreamSpec spec : after.source().streams()) {
+            StreamSpec old = previous.get(StreamId.of(spec));
+            List<String> settings = old == null || old.equals(spec) ? List.of() : StreamEdit.droppedSettings(old, spec);
+            if (!settings.isEmpty()) {
+                found.add(new DroppedSettings(StreamId.of(spec), settings));
+            }
+        }
+        return List.copyOf(found);
+    }
+}
