@@ -17,21 +17,30 @@ public final class MarkdownPlan {
             return Markdown.sentence(EmptyPlanText.of(view.plan())) + "\n";
         }
         String command = view.file().isEmpty() ? "" : "    " + view.command() + "\n\n";
-        return render(view, command, " " + PlanTime.text(view.plan()), ", `" + view.id() + "`");
+        return render(
+                page(view, PlanPage.Basis.OBSERVATION),
+                command,
+                " " + PlanTime.text(view.plan()),
+                ", `" + view.id() + "`");
     }
 
     /** A plan for a loss that has not happened, which nobody can apply. */
     public static String foreseen(Plan plan) {
         String warning = Quote.text("""
-                This plan was made from the topology alone, for the worst places that it allows for the streams. When the
-                loss has happened, do not follow it: run `stretchc plan`, which looks at what is left.""");
-        return render(new PlanView(plan, "", ""), warning + "\n\n", "", "");
+                This plan was made from the topology alone, for the worst places that it allows for the streams. It has
+                no message counts, and no conditions on streams, since they depend on the live data. When the loss has
+                happened, do not follow it: run `stretchc plan`, which checks what is left.""");
+        return render(page(new PlanView(plan, "", ""), PlanPage.Basis.TOPOLOGY), warning + "\n\n", "", "");
     }
 
-    private static String render(PlanView view, String introduction, String time, String id) {
+    private static PlanPage page(PlanView view, PlanPage.Basis basis) {
+        return new PlanPage(view, Markdown::plain, Markdown::sentence, basis);
+    }
+
+    private static String render(PlanPage page, String introduction, String time, String id) {
         return Template.plain(PackagedText.of("render/plan.md.j2"))
                 .render(fields(
-                        "", new PlanPage(view, Markdown::plain, Markdown::sentence).values(),
+                        "", page.values(),
                         "introduction", introduction,
                         "after_count", time,
                         "after_technique", id));

@@ -2,17 +2,20 @@ package io.stretchc.render;
 
 import static io.stretchc.platform.json.JsonResult.all;
 import static io.stretchc.platform.json.JsonResult.fields;
+import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.language.diag.Quote;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +23,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name escapes what is a name as a whole
  * @param sentence marks the names in a sentence, which stand in backticks
+ * @param basis what the plan was made from
  */
-record PlanPage(PlanView view, UnaryOperator<String> name, Function<String, ?> sentence) {
+record PlanPage(PlanView view, UnaryOperator<String> name, Function<String, ?> sentence, Basis basis) {
+    /** What a plan was made from. */
+    enum Basis {
+        /** A live cluster. */
+        OBSERVATION,
+        /** The topology alone: its message counts and sequences are placeholders, and are not shown. */
+        TOPOLOGY
+    }
+
+    PlanPage(PlanView view, UnaryOperator<String> name, Function<String, ?> sentence) {
+        this(view, name, sentence, Basis.OBSERVATION);
+    }
+
     Map<String, @Nullable Object> values() {
         Plan plan = view.plan();
         return fields(
@@ -44,14 +60,20 @@ record PlanPage(PlanView view, UnaryOperator<String> name, Function<String, ?> s
 
     private Map<String, @Nullable Object> loss(List<PlanWords.Loss> alike) {
         PlanWords.Loss l = alike.get(0);
+        String why = l.why();
+        String others = PlanWords.others(alike);
+        if (basis == Basis.TOPOLOGY) {
+            why = l.bad() ? "How much data is at risk is known only after the loss." : "No data is at risk.";
+            others = alike.stream().skip(1).map(PlanWords.Loss::name).collect(Collectors.joining(", "));
+        }
         return fields(
                 "name", name.apply(l.name()),
                 "account", name.apply(l.account()),
                 "fate", l.fate(),
                 "bad", l.bad(),
-                "why", sentence.apply(l.why()),
+                "why", sentence.apply(why),
                 "others", alike.size() - 1,
-                "names", name.apply(PlanWords.others(alike)));
+                "names", name.apply(others));
     }
 
     private Map<String, @Nullable Object> steps(AlikeSteps group) {
@@ -75,16 +97,30 @@ record PlanPage(PlanView view, UnaryOperator<String> name, Function<String, ?> s
         return fields(
                 "within", PlanWords.duration(step.within()),
                 "reason", sentence.apply(step.reason()),
-                "before", all(step.before(), c -> sentence.apply(c.sentence())),
-                "after", all(step.after(), c -> sentence.apply(c.sentence())),
+                "before", conditions(step.before()),
+                "after", conditions(step.after()),
                 "undo", sentence.apply(step.undo() == null ? "cannot be undone" : step.undo()));
     }
 
+    /** Conditions on streams have sequences. */
+    private Object conditions(List<Condition> conditions) {
+        List<Condition> shown = conditions.stream()
+                .filter(condition -> basis == Basis.OBSERVATION || condition.stream() == null)
+                .toList();
+        return all(shown, condition -> sentence.apply(condition.sentence()));
+    }
+
     private Map<String, @Nullable Object> byHand(Step step) {
+        boolean expectsPlaceholder = basis == Basis.TOPOLOGY
+                && step.action().stream() != null
+                && step.action().is(WAITS);
+        String expect = expectsPlaceholder
+                ? "the replicas on reachable servers are current, and have every message that survived"
+                : step.byHand().expect();
         List<String> commands = step.byHand().commands();
         return fields(
                 "id", Quote.shown(step.id().text()),
-                "expect", sentence.apply(step.byHand().expect()),
+                "expect", sentence.apply(expect),
                 "commands", all(commands, Quote::shown),
                 "fence", Markdown.fence(commands));
     }
