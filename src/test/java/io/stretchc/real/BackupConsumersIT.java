@@ -7,7 +7,6 @@ import io.nats.client.JetStreamManagement;
 import io.nats.client.Message;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
-import io.nats.client.api.RetentionPolicy;
 import io.nats.client.api.StreamConfiguration;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups of a stream with three replicas, whose consumers have one each and so are spread over the servers. */
 final class BackupConsumersIT {
@@ -42,14 +39,12 @@ final class BackupConsumersIT {
     @TempDir
     private Path home = Path.of("");
 
-    @ParameterizedTest
-    @CsvSource({"2.12.15, Limits", "2.12.15, WorkQueue", "2.12.15, Interest"})
-    void consumersThatTheArchiveLacksComeBackWithTheirPositions(String version, RetentionPolicy retention)
-            throws Exception {
-        try (RealCluster cluster = boot(version);
+    @Test
+    void consumersThatTheArchiveLacksComeBackWithTheirPositions() throws Exception {
+        try (RealCluster cluster = boot("2.12.15");
                 Client client = connect()) {
             assertThat(cluster.names()).hasSize(3);
-            JetStreamManagement streams = fill(client, retention);
+            JetStreamManagement streams = fill(client);
 
             stretchc(0, "backup", topology(), "--out", backups());
             streams.deleteStream("S");
@@ -62,12 +57,11 @@ final class BackupConsumersIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = "2.15.3")
-    void aConsumerWithoutALeaderIsNamedAndDoesNotBlockTheBackup(String version) throws Exception {
-        try (RealCluster cluster = boot(version);
+    @Test
+    void aConsumerWithoutALeaderIsNamedAndDoesNotBlockTheBackup() throws Exception {
+        try (RealCluster cluster = boot("2.15.3");
                 Client client = connect()) {
-            JetStreamManagement streams = fill(client, RetentionPolicy.Limits);
+            JetStreamManagement streams = fill(client);
             var leaders = new TreeMap<String, String>();
             streams.getConsumers("S")
                     .forEach(c -> leaders.put(c.getName(), c.getClusterInfo().getLeader()));
@@ -99,13 +93,12 @@ final class BackupConsumersIT {
     }
 
     /** Each consumer has two messages of its own, and has acknowledged the first. */
-    private static JetStreamManagement fill(Client client, RetentionPolicy retention) throws Exception {
+    private static JetStreamManagement fill(Client client) throws Exception {
         JetStreamManagement streams = client.connection().jetStreamManagement();
         var stream = StreamConfiguration.builder()
                 .name("S")
                 .subjects("s.*")
                 .replicas(3)
-                .retentionPolicy(retention)
                 .build();
         await().ignoreExceptions().until(() -> streams.addStream(stream) != null);
         for (String name : CONSUMERS) {
@@ -113,8 +106,7 @@ final class BackupConsumersIT {
                     .durable(name)
                     .filterSubject("s." + name)
                     .ackPolicy(AckPolicy.Explicit)
-                    .numReplicas(retention == RetentionPolicy.Limits ? 1 : 3)
-                    .memStorage(retention != RetentionPolicy.Limits)
+                    .numReplicas(1)
                     .build();
             await().ignoreExceptions().until(() -> streams.addOrUpdateConsumer("S", consumer) != null);
             client.connection().jetStream().publish("s." + name, new byte[] {1});

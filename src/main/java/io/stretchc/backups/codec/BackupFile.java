@@ -59,6 +59,11 @@ public record BackupFile(ObjectNode config, JsonNode state) {
         return config.path("name").asText();
     }
 
+    /** The retention policy: {@code limits}, {@code interest} or {@code workqueue}. */
+    public String retention() {
+        return config.path("retention").asText("limits");
+    }
+
     /** The number of replicas; 1 if the configuration does not say. */
     public int replicas() {
         return Math.max(1, config.path("num_replicas").asInt(1));

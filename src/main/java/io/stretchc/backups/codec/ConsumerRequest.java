@@ -34,7 +34,7 @@ public final class ConsumerRequest {
             config.put(REPLICAS, 0); // as many as the stream
         }
         // These streams have dropped the acknowledged messages, and accept no other policy than "all".
-        boolean workQueue = stream.config().path("retention").asText().equals("workqueue");
+        boolean workQueue = stream.retention().equals("workqueue");
         long start = startSequence(consumer, config.path(DELIVER_POLICY).asText());
         if (start > 0 && !workQueue) {
             config.put(DELIVER_POLICY, "by_start_sequence").put("opt_start_seq", start);

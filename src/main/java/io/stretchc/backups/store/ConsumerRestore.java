@@ -36,7 +36,16 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
         if (!recreated.isEmpty()) {
             remarks.add(Quote.text("""
                     Recreated from the manifest: %s. [It resumes after its|They resume after their] acknowledgement
-                    floor, by `opt_start_seq`, so some messages may be redelivered.""", recreated));
+                    floor, so some messages may be redelivered.""", recreated));
+        }
+        boolean removesAcknowledged = !backup.file().retention().equals("limits");
+        if (!recreated.isEmpty()
+                && removesAcknowledged
+                && !backup.contents().consumers().isEmpty()) {
+            remarks.add(Quote.text(
+                    """
+                    WARNING: with %s retention, nats-server may have removed messages that only these consumers needed,
+                    before they existed again. The backup has %s [message|messages].""", backup.file().retention(), backup.file().counts().messages()));
         }
         List<String> unreachable =
                 backup.manifest().map(BackupManifest::unreachableConsumers).orElse(List.of());

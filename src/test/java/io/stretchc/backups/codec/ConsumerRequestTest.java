@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.backups.manifest.BackupManifest.Consumer;
 import io.stretchc.backups.manifest.BackupManifest.Position;
 import io.stretchc.platform.json.JsonText;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,5 +47,16 @@ class ConsumerRequestTest {
         JsonNode request = JsonText.tree(ConsumerRequest.create(consumer, STREAM, streamReplicas));
 
         assertThat(request.at("/config/num_replicas").asInt()).isEqualTo(requested);
+    }
+
+    @Test
+    void aConsumerOfAWorkQueueKeepsItsDeliverPolicy() {
+        BackupFile queue = BackupFile.read("{\"config\":{\"name\":\"S\",\"retention\":\"workqueue\"},\"state\":{}}")
+                .orElseThrow();
+        var consumer = new Consumer("c", new Position(3, 9), new Position(2, 7), "{\"deliver_policy\":\"all\"}");
+
+        assertThat(ConsumerRequest.create(consumer, queue, 1))
+                .contains("\"all\"")
+                .doesNotContain("opt_start_seq");
     }
 }
