@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.stretchc.platform.json.JsonText;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Replaces the values of a JSON configuration that look like secrets. Use it on what is printed or saved, and never on
@@ -45,6 +47,23 @@ public final class JsonRedaction {
             return copy;
         }
         return containsSecret(key, value) ? TextNode.valueOf(PLACEHOLDER) : value;
+    }
+
+    /** Removes every field that holds the placeholder, at any depth; returns their names. */
+    public static List<String> removePlaceholders(ObjectNode object) {
+        var removed = new ArrayList<String>();
+        object.properties().forEach(field -> {
+            if (PLACEHOLDER.equals(field.getValue().textValue())) {
+                removed.add(field.getKey());
+            }
+        });
+        object.remove(removed);
+        for (JsonNode value : object) {
+            if (value instanceof ObjectNode nested) {
+                removed.addAll(removePlaceholders(nested));
+            }
+        }
+        return removed;
     }
 
     private static boolean containsSecret(String key, JsonNode value) {

@@ -3,6 +3,7 @@ package io.stretchc.recovery.journal;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Key;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,17 @@ public sealed interface Entry {
      * The cluster waits for the content of a backup, and the first piece is about to be sent: from here on, the stream may hold only a part of it.
      */
     record Send(Instant at, StepId step) implements Entry {}
+
+    /**
+     * A repair is about to scale down or delete a durable consumer. Until {@link ConsumerRestored} follows, every run has to
+     * give the consumer this configuration again.
+     *
+     * @param config its configuration as JSON, without the values that look like secrets
+     */
+    record ConsumerSaved(Instant at, StreamId stream, String consumer, String config) implements Entry {}
+
+    /** A consumer has its saved configuration again. */
+    record ConsumerRestored(Instant at, StreamId stream, String consumer) implements Entry {}
 
     /** The result of a step was observed, so many milliseconds after the step began. */
     record Done(Instant at, StepId step, @Key("ms") long millis, How how) implements Entry {}

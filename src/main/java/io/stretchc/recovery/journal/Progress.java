@@ -3,6 +3,7 @@ package io.stretchc.recovery.journal;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry.Stopped;
 import io.stretchc.recovery.steps.StepId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -21,6 +22,7 @@ public final class Progress {
 
     private final Map<SiteName, Entry.Attested> attested = new HashMap<>();
     private final Set<StepId> skipped = new LinkedHashSet<>();
+    private final List<Entry.ConsumerSaved> savedConsumers = new ArrayList<>();
     private int runs;
 
     /** The progress of a journal without entries. */
@@ -41,6 +43,13 @@ public final class Progress {
         }
         if (entry instanceof Entry.Done done && done.how().isSkipped()) {
             skipped.add(done.step());
+        }
+        if (entry instanceof Entry.ConsumerSaved saved) {
+            savedConsumers.add(saved);
+        }
+        if (entry instanceof Entry.ConsumerRestored restored) {
+            savedConsumers.removeIf(saved ->
+                    saved.stream().equals(restored.stream()) && saved.consumer().equals(restored.consumer()));
         }
         if (entry instanceof Entry.Attested of) {
             attested.put(of.site(), of);
@@ -77,6 +86,11 @@ public final class Progress {
     /** The reason why the last run stopped; empty while it goes on, or when it was killed. */
     public Optional<Stopped> stopped() {
         return last(Stopped.class);
+    }
+
+    /** The consumers whose repair was begun and not finished. */
+    public List<Entry.ConsumerSaved> unrestoredConsumers() {
+        return List.copyOf(savedConsumers);
     }
 
     /** The number of runs. */

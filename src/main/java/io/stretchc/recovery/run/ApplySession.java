@@ -47,6 +47,7 @@ final class ApplySession {
 
     final UnplannedLosses unplannedLosses;
     final DeletedStreams deleted;
+    final ConsumerRepairs consumerRepairs;
     /** For each stream, the servers to which the plan moves its leader in the end. */
     private final Map<StreamId, List<ServerName>> homes = new HashMap<>();
 
@@ -64,6 +65,7 @@ final class ApplySession {
         this.threads = threads;
         this.unplannedLosses = new UnplannedLosses(setup.plan(), setup.cluster());
         this.deleted = new DeletedStreams(setup.plan(), setup.cluster(), setup.pace());
+        this.consumerRepairs = new ConsumerRepairs(setup.cluster(), setup.recorder(), setup.pace(), progress);
         for (Step step : plan().steps()) {
             StreamId stream = step.action().stream();
             if (stream != null && step.action().is(MOVES_LEADER)) {
@@ -138,7 +140,15 @@ final class ApplySession {
     JetStreamRequests calls(ClusterSnapshot seen, Cluster.Sending sending) {
         List<StreamSpec> declared = setup.topology().source().streams();
         return new JetStreamRequests(
-                setup.cluster(), setup.driver(), setup.plan().version(), declared, homes, givenUp(), seen, sending);
+                setup.cluster(),
+                setup.driver(),
+                setup.plan().version(),
+                declared,
+                homes,
+                givenUp(),
+                seen,
+                sending,
+                consumerRepairs);
     }
 
     /** The servers that are gone for good. */

@@ -85,7 +85,8 @@ record JetStreamRequests(
         Map<StreamId, List<ServerName>> homes,
         Set<ServerName> givenUp,
         ClusterSnapshot seen,
-        Cluster.Sending sending)
+        Cluster.Sending sending,
+        ConsumerRepairs consumerRepairs)
         implements Action.Visitor<Optional<Call>> {
     private static final String REMOVE = "$JS.API.SERVER.REMOVE";
     private static final Duration UPDATE = Duration.ofSeconds(15);
@@ -146,23 +147,11 @@ record JetStreamRequests(
                 .filter(c -> c.members().stream().anyMatch(m -> m.name() != null && givenUp.contains(m.name())))
                 .filter(c -> c.away(this::answers))
                 .toList();
-        if (stuck.isEmpty()) {
-            return Optional.empty();
-        }
-        String stream = action.stream().name();
-        String names = Quote.all(stuck.stream().map(ConsumerState::name).toList());
-        return Optional.of(new Call("create the consumer " + names + " of " + stream + " anew", PATIENCE, () -> {
-            String account = action.stream().account();
-            for (ConsumerState consumer : stuck) {
-                answers().fault(account, "$JS.API.CONSUMER.DELETE." + stream + "." + consumer.name(), "", DELETION);
-                Optional<String> fault = configured(action.stream(), consumer, consumer.replicas());
-                if (fault.isPresent()) {
-                    return reply(fault);
-                }
-            }
-            return Reply.good("the consumer " + names
-                    + " begins anew: its only replica was on a server that is gone for good, and its position with it");
-        }));
+        return consumerRepairs
+                .finish(action.stream(), seen)
+                .or(() -> stuck.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(consumerRepairs.recreate(action.stream(), stuck)));
     }
 
     /** Sends the settings of a stream without a leader as they are, if enough of its members answer. */
@@ -185,26 +174,9 @@ record JetStreamRequests(
                 .filter(c -> c.leaderless(this::answers)
                         || c.lacks(stream.in(seen).orElseThrow().members().size()))
                 .toList();
-        String names = Quote.all(stuck.stream().map(ConsumerState::name).toList());
-        var call = new Call("scale " + names + " to one replica, and back", PATIENCE, () -> {
-            for (ConsumerState consumer : stuck) {
-                for (int replicas : List.of(1, consumer.replicas())) {
-                    Optional<String> fault = configured(stream, consumer, replicas);
-                    if (fault.isPresent()) {
-                        return reply(fault);
-                    }
-                }
-            }
-            return Reply.good("success");
-        });
-        return Optional.of(call).filter(c -> !stuck.isEmpty());
-    }
-
-    private Optional<String> configured(StreamId stream, ConsumerState consumer, int replicas) throws QueryFault {
-        ObjectNode wanted = JSON.createObjectNode().put("stream_name", stream.name());
-        wanted.set("config", tree(consumer.json()).put("num_replicas", replicas));
-        String create = "$JS.API.CONSUMER.DURABLE.CREATE." + stream.name() + "." + consumer.name();
-        return answers().fault(stream.account(), create, wanted.toString());
+        return stuck.isEmpty() || consumerRepairs.isPending(stream)
+                ? Optional.empty()
+                : Optional.of(consumerRepairs.rescale(stream, stuck));
     }
 
     @Override
@@ -465,10 +437,6 @@ record JetStreamRequests(
                                                 && Tag.matches(s.tags(), wanted))
                                 .count()
                         >= Quorum.of(replicas);
-    }
-
-    private static ObjectNode tree(String config) {
-        return (ObjectNode) JsonText.tree(config);
     }
 
     /** Deletes and creates a stream with no copy left: no update ever brings such a stream back. */

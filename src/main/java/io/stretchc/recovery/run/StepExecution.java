@@ -97,7 +97,13 @@ final class StepExecution {
             return done(How.DELETED);
         }
         boolean former = given.isFormer(seen);
-        if (!after.isEmpty() && !mustCall() && !former && unmet(after, seen).isEmpty()) {
+        boolean repairing =
+                step.action().awaitedReplicas() > 0 && run.consumerRepairs.isPending(step.action().stream());
+        if (!after.isEmpty()
+                && !mustCall()
+                && !former
+                && !repairing
+                && unmet(after, seen).isEmpty()) {
             if (!consumersRestored()) {
                 return false;
             }

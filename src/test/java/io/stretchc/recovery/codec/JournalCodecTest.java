@@ -7,6 +7,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.JournalCodec.Reading;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +32,8 @@ class JournalCodecTest {
             new Entry.Note(AT, null, "a note"),
             new Entry.Note(AT, STEP, "a note on a step"),
             new Entry.Send(AT, STEP),
+            new Entry.ConsumerSaved(AT, new StreamId("APP", "foo"), "dur", "{\"num_replicas\":3}"),
+            new Entry.ConsumerRestored(AT, new StreamId("APP", "foo"), "dur"),
             new Entry.Stopped(AT, null, "why", 4),
             new Entry.Stopped(AT, STEP, "why", 5),
             new Entry.Finished(AT, 1200, 30, List.of("IV203 foo")));

@@ -10,6 +10,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.codec.Samples;
+import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Action.Evidence;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
@@ -81,7 +82,8 @@ class StepCallsTest {
                 Map.of(),
                 givenUp,
                 world.look(),
-                () -> {});
+                () -> {},
+                new ConsumerRepairs(none(Cluster.class), none(Recorder.class), none(Clock.class), new Progress()));
     }
 
     /** Calls are only described here, and not made. */

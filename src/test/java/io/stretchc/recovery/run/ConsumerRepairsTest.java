@@ -1,0 +1,117 @@
+package io.stretchc.recovery.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.World;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A repair that is cut off between its two requests is finished, by the same run or from the journal. */
+class ConsumerRepairsTest {
+    private static final StreamId FOO = new StreamId("APP", "foo");
+    private static final List<ConsumerState> CONSUMERS = List.of(new ConsumerState(
+            "billing",
+            true,
+            3,
+            "{\"durable_name\":\"billing\",\"metadata\":{\"token\":\"t0k3n\"},\"num_replicas\":3}",
+            List.of(),
+            null));
+
+    private static final Clock CLOCK = new Clock() {
+        @Override
+        public Instant now() {
+            return Instant.EPOCH;
+        }
+
+        @Override
+        public long nanos() {
+            return 0;
+        }
+
+        @Override
+        public void pause(Duration duration) {}
+    };
+
+    private final List<Entry> journal = new ArrayList<>();
+
+    private ConsumerRepairs startRun(Cluster cluster) {
+        return new ConsumerRepairs(cluster, journal::add, CLOCK, Progress.of(journal));
+    }
+
+    @Test
+    void secretsReachTheServerButNotTheJournal() throws QueryFault {
+        var account = new ScriptedAccount();
+
+        assertThat(startRun(account).rescale(FOO, CONSUMERS).making().make().good())
+                .isTrue();
+
+        assertThat(account.requests).hasSize(2).allMatch(request -> request.contains("t0k3n"));
+        assertThat(journal.toString()).contains("billing").doesNotContain("t0k3n");
+        assertThat(startRun(account).isPending(FOO)).isFalse();
+    }
+
+    @Test
+    void theNextRunScalesAConsumerBack() throws QueryFault {
+        var account = new ScriptedAccount("{}", ScriptedAccount.ERROR);
+        ConsumerRepairs first = startRun(account);
+        first.rescale(FOO, CONSUMERS).making().make();
+        assertThat(first.isPending(FOO)).isTrue();
+        ClusterSnapshot healthy = World.healthy().look();
+        StreamState foo = FOO.in(healthy).orElseThrow();
+        String scaledDown = CONSUMERS.get(0).json().replace(":3}", ":1}");
+        var consumer = new ConsumerState("billing", true, 1, scaledDown, List.of(), null);
+        ClusterSnapshot seen = healthy.with(
+                healthy.servers(), healthy.meta(), List.of(foo.with(foo.members(), List.of(consumer), foo.now())));
+
+        ConsumerRepairs next = startRun(account);
+        next.finish(FOO, seen).orElseThrow().making().make();
+
+        assertThat(account.requests).last().asString().contains("\"num_replicas\":3", "t0k3n");
+        assertThat(next.isPending(FOO)).isFalse();
+    }
+
+    @Test
+    void theNextRunCreatesADeletedConsumerWithoutThePlaceholder() throws QueryFault {
+        var account = new ScriptedAccount("{}", ScriptedAccount.ERROR);
+        startRun(account).recreate(FOO, CONSUMERS).making().make();
+
+        Call.Reply reply = startRun(account)
+                .finish(FOO, World.healthy().look())
+                .orElseThrow()
+                .making()
+                .make();
+
+        assertThat(account.requests)
+                .last()
+                .asString()
+                .contains("CONSUMER.DURABLE.CREATE.foo.billing")
+                .doesNotContain("secret");
+        assertThat(reply.text()).contains("without `token`");
+    }
+
+    @Test
+    void nothingIsSentIfTheJournalCannotBeWritten() throws QueryFault {
+        var account = new ScriptedAccount();
+        Recorder full = entry -> {
+            throw new Recorder.RecorderFault("The disk is full.");
+        };
+
+        Call.Reply reply = new ConsumerRepairs(account, full, CLOCK, new Progress())
+                .recreate(FOO, CONSUMERS)
+                .making()
+                .make();
+
+        assertThat(reply.good()).isFalse();
+        assertThat(account.requests).isEmpty();
+    }
+}
