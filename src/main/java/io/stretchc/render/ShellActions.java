@@ -21,6 +21,7 @@ import io.stretchc.recovery.steps.Listing;
 import io.stretchc.recovery.steps.NatsCommand;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
+import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
@@ -34,9 +35,11 @@ import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The lines of a shell runbook that carry out the action of a step. {@link ShellPlan} checks its conditions. */
 record ShellActions(Step step) implements Action.Visitor<List<String>> {
@@ -129,12 +132,12 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> moveStream(MoveStream action) {
-        return commandsOrOperator();
+        return keepingMetadata(action.stream());
     }
 
     @Override
     public List<String> scaleStream(ScaleStream action) {
-        return commandsOrOperator();
+        return keepingMetadata(action.stream());
     }
 
     @Override
@@ -206,6 +209,18 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
                 .map(command -> command.startsWith("nats request ") ? "accepted " + command : command)
                 .map(this::repeat)
                 .toList();
+    }
+
+    /** Guards an edit that records the former placement with {@code --metadata}, which replaces all keys of the stream. */
+    private List<String> keepingMetadata(StreamId stream) {
+        String command = step.command(NatsCommand.EDIT);
+        List<String> words = ShellWord.words(command).orElse(List.of());
+        Optional<String> context =
+                words.stream().filter(word -> word.startsWith("--context=")).findFirst();
+        if (context.isEmpty() || words.stream().noneMatch(word -> word.startsWith("--metadata="))) {
+            return commandsOrOperator();
+        }
+        return List.of(repeat("keeping_metadata " + ShellWord.line(context.get(), stream.name()) + " " + command));
     }
 
     /** Before 2.11 a step-down cannot name the next leader, so it is repeated until the result of the step holds. */

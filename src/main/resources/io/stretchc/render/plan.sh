@@ -29,6 +29,20 @@ accepted() {
   printf '%s\n' "$response"
   ! printf '%s' "$response" | grep -qF '"error":{'
 }
+# keeping_metadata CONTEXT STREAM COMMAND...: runs `nats stream edit`. Its --metadata options replace all keys, so they
+# are left out if the stream has got keys of its own since the plan was made
+keeping_metadata() {
+  config=$(nats stream info --json "$1" -- "$2" 2>/dev/null) || return 1
+  shift 2
+  if printf '%s\n' "$config" | sed -n '/^    "metadata": {$/,/^    }/p' | grep '^      "' |
+    grep -qv -e '^ *"_nats\.' -e '^ *"stretchc\.'; then
+    for word do
+      shift
+      case $word in --metadata=*) ;; *) set -- "$@" "$word" ;; esac
+    done
+  fi
+  "$@"
+}
 # step_down COMMAND...: repeats a step-down until the function `applied` of the step succeeds
 step_down() {
   tries=0
