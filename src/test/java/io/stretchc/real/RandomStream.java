@@ -127,9 +127,7 @@ final class RandomStream {
                     .put("headers_only", random.nextBoolean());
         }
         if (kind.equals("sourcing")) {
-            ObjectNode foreign = origin("FOREIGN");
-            foreign.putObject("external").put("api", "JS.other.API").put("deliver", "deliver.other");
-            config.putArray("sources").add(origin("ORIGIN")).add(foreign);
+            config.putArray("sources").add(origin("ORIGIN")).add(origin("THIRD"));
         }
     }
 
@@ -138,10 +136,10 @@ final class RandomStream {
         if (random.nextBoolean()) {
             source.putArray("subject_transforms")
                     .addObject()
-                    .put("src", "origin.eu.>")
-                    .put("dest", name + ".eu.>");
+                    .put("src", origin + ".eu.>")
+                    .put("dest", name + "." + origin + ".>");
         } else {
-            source.put("filter_subject", "origin.us.>");
+            source.put("filter_subject", origin + ".us.>");
         }
         return source;
     }

@@ -75,8 +75,9 @@ final class StreamEditIT {
         }
         client =
                 Client.connect(RealCluster.client(URL).userInfo("app", "app-pw").build());
-        create("{\"name\":\"ORIGIN\",\"subjects\":[\"origin.>\"]}");
-        create("{\"name\":\"SECOND\",\"subjects\":[\"second.>\"]}");
+        for (String origin : List.of("ORIGIN", "SECOND", "THIRD")) {
+            create("{\"name\":\"%s\",\"subjects\":[\"%s.>\"]}".formatted(origin, origin));
+        }
     }
 
     @AfterAll

@@ -396,9 +396,15 @@ final class Steps extends ServerSteps {
     Draft edit(SurvivingStream fate, List<StreamSettingChange> changes, Risk risk, @Nullable String undo) {
         String edited = StreamEdit.apply(fate.stream().config().json(), changes);
         editedConfigs.put(fate.id(), edited);
+        // a stream that is scaled next may have its new number of replicas already
+        int finalReplicas =
+                facts.wanted.of(fate.stream()).map(StreamSpec::replicas).orElse(fate.replicas());
+        Condition healthy = finalReplicas == fate.replicas()
+                ? whole(fate, 0)
+                : new StreamCurrent(fate.id(), Math.min(finalReplicas, fate.replicas()), fate.lastSequence());
         Draft step = step("edit", EditStream.of(fate.id(), changes))
                 .before(new MetaLed())
-                .after(whole(fate, 0))
+                .after(healthy)
                 .risk(risk, undo);
         Optional<List<String>> options = StreamEditOptions.of(changes);
         if (options.isEmpty()) {

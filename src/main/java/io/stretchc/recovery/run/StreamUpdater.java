@@ -13,8 +13,9 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
-import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -96,18 +97,22 @@ record StreamUpdater(JetStreamAnswers answers, ClusterSnapshot seen) {
     }
 
     /**
-     * Asks the leader of a healthy stream: the observation may be older than the update of the previous step. A degraded
-     * stream may have no leader to ask, so its configuration is the one that its replicas have just reported.
+     * Asks the leader of the stream: the observation may be older than the update of the previous step. Without a leader that
+     * answers, a degraded stream must still be recoverable, from the configuration that its replicas have just reported.
      */
     private Reply withCurrentConfig(StreamState stream, Update update) throws QueryFault {
         StreamId id = StreamId.of(stream);
-        if (!new StreamWhole(id, stream.config().replicas(), 0).holds(seen, stream)) {
+        int members = stream.members().size();
+        if (!new StreamCurrent(id, Quorum.of(members), 0).holds(seen, stream)) {
             return update.apply(stream.config().json());
         }
         ClusterQuery.Reply info = answers.in(id.account()).ask(subject("INFO", id), "", JetStreamAnswers.LIMIT);
         JsonNode config = info.tree().path("config");
         if (config.isObject()) {
             return update.apply(JsonText.line(config));
+        }
+        if (!new StreamCurrent(id, members, 0).holds(seen, stream)) {
+            return update.apply(stream.config().json());
         }
         String cause = JetStreamAnswers.fault(info, JetStreamAnswers.LIMIT).orElse("the answer has none");
         return Reply.passing("the current configuration could not be read: " + JetStreamAnswers.brief(cause));

@@ -15,6 +15,7 @@ import io.stretchc.compiler.conf.ConfMeaning;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.diag.JsonRedaction;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerVersion;
 import java.io.IOException;
@@ -127,6 +128,8 @@ class TopologyImportTest {
                   - { name: B, account: APP, subjects: [b], retention: workqueue, discard: new, max_msgs: 10, storage: memory }
                   - { name: M, account: APP, mirror: { name: A, filter_subject: a.b, domain: hub } }
                   - { name: S, account: APP, sources: [{ name: A, start_seq: 3 }], republish: { src: ">", dest: "y.>" } }
+                  - { name: T, account: APP, sources: [{ name: A, subject_transforms: [{ src: a.eu, dest: eu }, { src: a.us }],
+                      external: { api: JS.shop, deliver: to.shop } }] }
                   - { kv: SETTINGS, account: APP, history: 5, ttl: 2m }
                 """;
         List<StreamConf> streams = requests(topology).values().stream()
@@ -143,6 +146,18 @@ class TopologyImportTest {
                 .text();
 
         assertThat(requests(text)).as(text).isEqualTo(requests(topology));
+    }
+
+    @Test
+    void aRedactedValueOfAStreamIsNamedAndNotWritten() throws Exception {
+        String config = JsonRedaction.redact("""
+                {"name":"A","description":"ssh://git@example/x","metadata":{"key":"id","owner":"shop"}}""");
+        var stream = new StreamConf("$G", StreamRequest.settings(config), null);
+
+        assertThat(TopologyImport.of(servers("port: 4222"), VERSION, List.of(stream))
+                        .text())
+                .contains("owner: shop", "`description`", "`metadata.key`")
+                .doesNotContain(JsonRedaction.PLACEHOLDER);
     }
 
     @Test
