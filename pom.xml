@@ -65,6 +65,12 @@
         <artifactId>slf4j-api</artifactId>
         <version>2.0.20</version>
       </dependency>
+      <dependency>
+        <!-- Jinjava asks for a version with CVE-2025-48924. -->
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>3.22.0</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -150,7 +156,7 @@
     <dependency>
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>
-      <version>2.26.2</version>
+      <version>2.26.4</version>
     </dependency>
   </dependencies>
 
