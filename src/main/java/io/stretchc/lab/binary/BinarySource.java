@@ -21,7 +21,7 @@ interface BinarySource {
     static void verify(Path file, String wanted, String vouching) throws SourceFault, IOException {
         String digest = FileHash.of(file);
         if (!digest.equals(wanted)) {
-            throw new SourceFault("its SHA-256 is " + digest + ", but " + vouching + " says " + wanted);
+            throw new ChecksumFault("its SHA-256 is " + digest + ", but " + vouching + " says " + wanted);
         }
     }
 }

@@ -4,8 +4,6 @@ import io.stretchc.platform.system.BoundedInput;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -26,29 +23,18 @@ import java.util.function.Supplier;
 
 /** Downloads a file over HTTP, bounded in size and in total time. */
 final class Download {
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(3);
-    private final Optional<ProxySelector> proxy;
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+    private final Map<String, String> environment;
 
-    /** Creates a downloader that uses the {@code https_proxy} of this environment, if it is set. */
+    /** Creates a downloader that uses the {@linkplain EnvironmentProxy proxy} of this environment. */
     Download(Map<String, String> environment) {
-        proxy = proxy(environment.getOrDefault("https_proxy", environment.getOrDefault("HTTPS_PROXY", "")));
-    }
-
-    private static Optional<ProxySelector> proxy(String address) {
-        try {
-            URI uri = URI.create(address.contains("://") ? address : "http://" + address);
-            return uri.getHost() == null || uri.getPort() < 0
-                    ? Optional.empty()
-                    : Optional.of(ProxySelector.of(new InetSocketAddress(uri.getHost(), uri.getPort())));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        this.environment = environment;
     }
 
     /** Writes the content of the address into a file. */
     void to(Path file, URI address, Duration limit, long most) throws SourceFault {
         var builder = HttpClient.newBuilder().connectTimeout(CONNECT_LIMIT).followRedirects(HttpClient.Redirect.NORMAL);
-        proxy.ifPresent(builder::proxy);
+        EnvironmentProxy.configure(builder, environment);
         HttpClient client = builder.build();
         var download = new FutureTask<>(() -> {
             HttpResponse<InputStream> reply =

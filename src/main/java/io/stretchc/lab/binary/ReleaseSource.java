@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 record ReleaseSource(URI releases, String platform, Map<String, String> environment) implements BinarySource {
     private static final URI RELEASES = URI.create("https://github.com/nats-io/nats-server/releases/download/");
-    private static final Duration SUMS_LIMIT = Duration.ofSeconds(15);
+    private static final Duration SUMS_LIMIT = Duration.ofSeconds(30);
     private static final Duration ARCHIVE_LIMIT = Duration.ofMinutes(3);
     private static final long SUMS_MOST = 256 * 1024;
     private static final long ARCHIVE_MOST = 256L * 1024 * 1024;

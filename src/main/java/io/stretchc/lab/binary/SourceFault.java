@@ -3,7 +3,7 @@ package io.stretchc.lab.binary;
 import io.stretchc.language.diag.Fault;
 
 /** A source does not have what was asked for. The message is the reason, in half a sentence. */
-final class SourceFault extends Fault {
+sealed class SourceFault extends Fault permits ChecksumFault {
     SourceFault(String reason) {
         super(Kind.UNREACHABLE, reason);
     }

@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * The sources of binaries in the order in which they are tried, which is by how well the bytes are authenticated: the
  * project's own release and a signed distribution package, then a build from source that Go's checksum database
- * vouches for, then a wheel that a third party packs.
+ * vouches for. The wheel that a third party packs is used only when it is asked for.
  */
 public enum SourceName {
     /** The archive of the official release. */

@@ -92,7 +92,7 @@ class BinaryFinderIT {
                         .skip(1)
                         .takeWhile(l -> l.startsWith("  "))
                         .filter(l -> !l.contains(" on PATH has version ")))
-                .hasSize(SourceName.values().length);
+                .hasSize(SourceName.values().length - 1); // all but the wheel
         assertThat(fault.getMessage().lines()).anyMatch(l -> l.contains(cache.toString()));
     }
 }

@@ -6,6 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A source that always gives a server of one version, or always the same reason for giving none. */
 record FixedSource(SourceName name, String version, String reason, AtomicInteger asked) implements BinarySource {
+    static final String WRONG_CHECKSUM = "its SHA-256 is another one";
+
     static FixedSource giving(SourceName name, String version) {
         return new FixedSource(name, version, "", new AtomicInteger());
     }
@@ -17,6 +19,9 @@ record FixedSource(SourceName name, String version, String reason, AtomicInteger
     @Override
     public Path get(ServerVersion wanted, Path work) throws SourceFault {
         asked.incrementAndGet();
+        if (reason.equals(WRONG_CHECKSUM)) {
+            throw new ChecksumFault(reason);
+        }
         if (!reason.isEmpty()) {
             throw new SourceFault(reason);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.language.topology.ServerVersion;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,18 @@ class GoSourceTest {
         assertThatThrownBy(() -> source().get(VERSION, directory))
                 .isInstanceOf(SourceFault.class)
                 .hasMessage("go: unknown revision v2.12.15");
+    }
+
+    @Test
+    void explainsAGoThatIsTooOld() throws Exception {
+        Files.writeString(directory.resolve("go.mod"), "module example/v2\n\ngo 1.27\n");
+        Script.write(
+                directory.resolve("go"),
+                "case $1 in env) echo go1.26.8 ;; list) echo $PWD/go.mod ;; *) exit 1 ;; esac");
+
+        assertThatThrownBy(() -> source().get(VERSION, directory))
+                .hasMessageContaining("needs Go 1.27.0, but this machine has Go 1.26.8")
+                .hasMessageContaining("GOTOOLCHAIN=go1.27.0 stretchc lab fetch 2.12.15");
     }
 
     @Test

@@ -140,7 +140,7 @@ class ReleaseSourceTest {
         sums("0".repeat(64) + "  " + STEM + ".tar.gz\n");
 
         assertThatThrownBy(() -> get(""))
-                .isInstanceOf(SourceFault.class)
+                .isInstanceOf(ChecksumFault.class)
                 .hasMessageContaining("SHA256SUMS of the release says " + "0".repeat(64));
         assertThat(work.resolve("nats-server")).doesNotExist();
     }
@@ -206,6 +206,21 @@ class ReleaseSourceTest {
         proxied.to(work.resolve("file"), URI.create("http://release.invalid/through"), LONG, 100);
 
         assertThat(work.resolve("file")).hasContent("by proxy");
+    }
+
+    @Test
+    void authenticatesToTheProxy() throws Exception {
+        server.createContext("/guarded", exchange -> {
+            String given = exchange.getRequestHeaders().getFirst("Proxy-Authorization");
+            exchange.getResponseHeaders().add("Proxy-Authenticate", "Basic realm=\"proxy\"");
+            exchange.sendResponseHeaders("Basic bWU6cEBzcw==".equals(given) ? 200 : 407, -1); // me:p@ss
+            exchange.close();
+        });
+        var proxied = new Download(Map.of("HTTPS_PROXY", "http://me:p%40ss@" + base.getAuthority()));
+
+        proxied.to(work.resolve("file"), URI.create("http://release.invalid/guarded"), LONG, 100);
+
+        assertThat(work.resolve("file")).exists();
     }
 
     @Test
