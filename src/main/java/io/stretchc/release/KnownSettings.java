@@ -1,9 +1,11 @@
 package io.stretchc.release;
 
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.Setting;
 import io.stretchc.platform.template.PackagedText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -40,6 +42,28 @@ public final class KnownSettings {
         Optional<ServerVersion> own = inMinor(from, version);
         return own.map(f -> version.compareTo(f) >= 0)
                 .orElseGet(() -> from.isEmpty() || version.compareTo(from.get(0)) >= 0);
+    }
+
+    /** The names of those extra settings of a server that a release does not have. */
+    public static List<String> unknown(Setting.Block extra, ServerVersion version) {
+        var unknown = new ArrayList<String>();
+        for (Setting.Named setting : extra.entries()) {
+            String name = setting.name().toLowerCase(Locale.ROOT);
+            if (lacks(TOP, name, version)) {
+                unknown.add(name);
+            } else if (setting.value() instanceof Setting.Block block) {
+                block.entries().stream()
+                        .map(inner -> inner.name().toLowerCase(Locale.ROOT))
+                        .filter(inner -> lacks(name, inner, version))
+                        .forEach(inner -> unknown.add(name + "." + inner));
+            }
+        }
+        return unknown;
+    }
+
+    /** Returns whether other releases have a setting, and this one does not. */
+    private static boolean lacks(String block, String name, ServerVersion version) {
+        return BLOCKS.getOrDefault(block, Map.of()).containsKey(name) && !has(block, name, version);
     }
 
     /** The first release that has a setting: in the minor version of this one, or of all. */

@@ -63,6 +63,8 @@ public enum ServerFact {
     SYNC_INTERVAL,
     HANDSHAKE_FIRST,
     EXCLUDING_TAGS,
+    POST_QUANTUM_NKEYS,
+    WILDCARD_SUBSCRIPTIONS_COVERED,
     STREAM_SETTINGS_OF_2_10;
 
     private final String statement;

@@ -33,7 +33,7 @@ final class KnownSettingsIT {
             Map.entry("authorization", "authorization { %s }"));
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.14.10", "2.15.1", "2.15.3"})
+    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.14.11", "2.15.1", "2.15.3", "2.15.4"})
     void theTableSaysWhatTheServerSays(String release, @TempDir Path home) throws Exception {
         ServerVersion version = ServerVersion.parse(release).orElseThrow();
         var known = new TreeSet<String>();

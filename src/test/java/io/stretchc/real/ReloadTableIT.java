@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 final class ReloadTableIT {
-    private static final List<String> RELEASES = List.of("2.9.10", "2.10.27", "2.12.15", "2.14.10", "2.15.3");
+    private static final List<String> RELEASES =
+            List.of("2.9.10", "2.10.27", "2.12.15", "2.14.10", "2.14.11", "2.15.3", "2.15.4");
 
     private static final Path TABLE = Path.of("src/main/resources/io/stretchc/release/reload.txt");
 

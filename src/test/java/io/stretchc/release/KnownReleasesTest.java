@@ -13,8 +13,8 @@ class KnownReleasesTest {
     void theNewestOfEachMinorVersionAreThese() {
         assertThat(KnownReleases.newestOfEach())
                 .extracting(ServerVersion::toString)
-                .containsExactly("2.9.25", "2.10.29", "2.11.17", "2.12.15", "2.14.10", "2.15.3");
-        assertThat(KnownReleases.newest()).isEqualTo(version("2.15.3"));
+                .containsExactly("2.9.25", "2.10.29", "2.11.17", "2.12.15", "2.14.11", "2.15.4");
+        assertThat(KnownReleases.newest()).isEqualTo(version("2.15.4"));
     }
 
     @ParameterizedTest
@@ -52,11 +52,11 @@ class KnownReleasesTest {
         "2.10.30, 2.10.29",
         "2.11.18, 2.11.17",
         "2.12.16, 2.12.15",
-        "2.14.11, 2.14.10",
-        "2.15.4, 2.15.3",
-        "2.15.9, 2.15.3",
-        "2.16.0, 2.15.3",
-        "3.0.0, 2.15.3"
+        "2.14.12, 2.14.11",
+        "2.15.5, 2.15.4",
+        "2.15.9, 2.15.4",
+        "2.16.0, 2.15.4",
+        "3.0.0, 2.15.4"
     })
     void whatIsNewerIsTreatedAsTheNewestBeforeIt(String newer, String known) {
         assertThat(KnownReleases.standsFor(version(newer))).contains(version(known));

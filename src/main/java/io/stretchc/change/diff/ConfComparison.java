@@ -157,7 +157,10 @@ public final class ConfComparison {
     }
 
     private ServerChange change(ClusterModel cluster, ServerModel server, ServerConf running, ConfBlock compiled) {
-        List<Judged> settings = Judged.all(changes(server, running, compiled), reloads, cluster.version());
+        var settings = new ArrayList<>(Judged.all(changes(server, running, compiled), reloads, cluster.version()));
+        if (!settings.isEmpty()) {
+            EncryptionChanges.between(running.meaning(), compiled).ifPresent(settings::add);
+        }
         return ServerChange.common(server.name(), cluster.name(), settings, List.of());
     }
 

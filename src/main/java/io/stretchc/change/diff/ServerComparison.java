@@ -116,6 +116,7 @@ final class ServerComparison {
                     SettingChanges.between(ConfComparison.addressed(old, before), ConfComparison.addressed(now, after)),
                     reloads,
                     before.version()));
+            EncryptionChanges.between(old, now).ifPresent(settings::add);
             SortedSet<String> had = SettingChanges.variables(old);
             had.addAll(known);
             settings.addAll(variables(now, had));

@@ -139,6 +139,7 @@ final class SnapshotComparison {
                 settings.add(new Judged(
                         SettingChange.changed(DIGEST, running, digest),
                         new ReloadTable.Verdict(false, "the snapshot does not say which setting differs")));
+                EncryptionChanges.unverified(compiled).ifPresent(settings::add);
             }
         }
         release(state).ifPresent(settings::add);

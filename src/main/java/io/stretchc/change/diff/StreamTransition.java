@@ -19,7 +19,10 @@ enum StreamTransition {
     OUT_OF_A_CLUSTER("cluster", EnumSet.of(How.REMOVED), Concerns.ALL),
     JETSTREAM("jetstream", EnumSet.of(How.REMOVED), Concerns.HELD),
     STORE_DIR("jetstream.store_dir", EnumSet.allOf(How.class), Concerns.HELD_WITHOUT_MAJORITY),
-    LIMIT("jetstream.max_file_store, jetstream.max_memory_store", EnumSet.of(How.LOWERED), Concerns.BEYOND_LIMIT),
+    LIMIT(
+            "jetstream.max_file_store, jetstream.max_memory_store",
+            EnumSet.of(How.ADDED, How.LOWERED),
+            Concerns.BEYOND_LIMIT),
     ACCOUNT("", EnumSet.noneOf(How.class), Concerns.ALL);
 
     /** The servers on which streams suffer from it. */

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +58,8 @@ public record TopologyComparison(
             }
         }
         List<StreamChange> streams = new StreamComparison(before, after, seen).streams();
-        List<Warning> warnings = ChangeWarnings.of(before, after, servers, accounts, streams);
+        var warnings = new ArrayList<>(EncryptionChanges.warnings(servers));
+        warnings.addAll(ChangeWarnings.of(before, after, servers, accounts, streams));
         SurvivalTable was = survival.apply(before);
         SurvivalTable is = survival.apply(after);
         ServerVersion runs = before.backbone().version();
@@ -86,7 +88,9 @@ public record TopologyComparison(
 
     /** Says why servers cannot take these changes one after another; empty if they can. */
     public static List<String> obstacles(List<ServerChange> servers) {
-        return ChangeWarnings.routes(servers).stream().map(Warning::text).toList();
+        return Stream.concat(ChangeWarnings.routes(servers).stream(), EncryptionChanges.warnings(servers).stream())
+                .map(Warning::text)
+                .toList();
     }
 
     /** Compares the servers of the backbone as they were seen with a topology. */

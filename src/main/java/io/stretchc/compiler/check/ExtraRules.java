@@ -20,6 +20,7 @@ import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.release.KnownSettings;
+import io.stretchc.release.ValueType;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
@@ -155,6 +156,7 @@ record ExtraRules(
     private void access(String block, Setting.Block extra, Set<String> generated, Path owner) {
         Path at = owner.child("extra");
         known(block, extra, at);
+        types(block, extra, at);
         forms(extra, at);
         extra.entries().stream()
                 .filter(n -> generated.contains(usual(block, n)))
@@ -169,6 +171,7 @@ record ExtraRules(
     private void settings(ServerSettings settings, Path at) {
         Path extra = at.child("extra");
         known(KnownSettings.TOP, settings.extra(), extra);
+        types(KnownSettings.TOP, settings.extra(), extra);
         forms(settings.extra(), extra);
         for (Setting.Named n : settings.extra().entries()) {
             String name = usual(KnownSettings.TOP, n);
@@ -218,6 +221,22 @@ record ExtraRules(
                     nats-server %s has no setting `%s` and would not start%s.
 
                     %s""", declared, title, start, fix);
+        }
+    }
+
+    /** Reports values of the wrong type, such as the text {@code no} for a boolean: their servers would not start. */
+    private void types(String block, Setting.Block settings, Path at) {
+        for (Setting.Named n : settings.entries()) {
+            String name = usual(block, n);
+            if (block.equals(KnownSettings.TOP) && n.value() instanceof Setting.Block inner) {
+                types(name, inner, at.child(n.name()));
+            }
+            ValueType.of(block, name)
+                    .filter(type -> !type.accepts(n.value()))
+                    .ifPresent(type -> found.add(Code.TP109, at.child(n.name()), """
+                            nats-server would not start with this value of `%s`.
+
+                            Write %s.""", n.name(), type.description()));
         }
     }
 

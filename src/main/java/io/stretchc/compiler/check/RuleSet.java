@@ -35,6 +35,7 @@ public final class RuleSet {
             new SubjectRules(),
             new RoomRules(),
             new LimitRules(),
+            new LameDuckRules(),
             MappingRules::check,
             new DurabilityRules());
 

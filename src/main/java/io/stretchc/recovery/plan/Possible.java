@@ -30,6 +30,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.KnownSettings;
 import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
 import java.util.Collection;
@@ -79,8 +80,10 @@ final class Possible extends ComingBack {
                     all(Possible::doubles),
                     all(Possible::cutOff),
                     but(Possible::strangers, ANY, PURGE, CONVERGE, RESTART),
+                    only(Possible::noneDeclared, CONVERGE, RESTART),
                     all(Possible::tooOld),
                     but(Possible::mixed, ANY, PURGE, UPGRADE),
+                    only(Possible::unknownSettings, CONVERGE, RESTART),
                     all(Possible::oddNames),
                     all(Possible::switchedOff),
                     all(Possible::notServed),
@@ -235,6 +238,18 @@ final class Possible extends ComingBack {
                 they do not belong to the cluster, stop them.""", strangers);
     }
 
+    /** Such a topology is more likely a mistake than a wish to replace every server at once. */
+    private Stream<Refusal> noneDeclared() {
+        List<ServerName> running = List.copyOf(facts.answering.keySet());
+        boolean none = !running.isEmpty()
+                && running.stream().allMatch(name -> facts.model(name).isEmpty());
+        return refuse(none, Reason.STRANGER, """
+                This change would replace every server at once: the topology declares none of those that run (%s).
+
+                Check that this is the right topology. To replace all servers, add the new ones and apply that; then
+                remove the old ones.""", running);
+    }
+
     private Stream<Refusal> tooOld() {
         ServerVersion old = facts.census.tooOld();
         return refuse(old != null, Reason.VERSIONS, """
@@ -255,6 +270,19 @@ final class Possible extends ComingBack {
 
                 First start all servers that answer on the same release. If no server is lost, `stretchc plan upgrade`
                 does it one at a time.""", facts.census.versions());
+    }
+
+    /** The topology was validated for its declared version; during an upgrade, some servers run an older one. */
+    private Stream<Refusal> unknownSettings() {
+        return facts.cluster().servers().stream()
+                .flatMap(model -> facts.snapshot.server(model.name()).stream().flatMap(server -> {
+                    List<String> unknown = KnownSettings.unknown(model.extra(), server.version());
+                    return refuse(!unknown.isEmpty(), Reason.VERSIONS, """
+                            `%s` would not start with its new configuration: it runs nats-server %s, which has no setting %s.
+
+                            Remove the setting, and add it again when all servers are upgraded.""", model.name(), server.version(), unknown);
+                }))
+                .limit(1);
     }
 
     /** No nats-server accepts such names, and they could not be displayed. */

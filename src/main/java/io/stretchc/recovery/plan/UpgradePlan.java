@@ -106,6 +106,10 @@ final class UpgradePlan extends Transition {
                 From nats-server %s on, a request to JetStream with an unknown field is refused. Servers of 2.11 log such
                 requests: look for `Invalid JetStream request`, and update these clients
                 first.""", ServerFact.UNKNOWN_FIELDS_REFUSED.since());
+        warn(begins(ServerFact.WILDCARD_SUBSCRIPTIONS_COVERED), """
+                Clients can lose subscriptions: nats-server %s refuses a wildcard subscription that the user's allow list
+                does not cover completely, such as `foo.>` where `foo.*` is allowed. Widen such permissions
+                first.""", target);
         List<String> crowded = facts.names(f -> f.stream().consumers().size() >= MOST_CONSUMERS
                 && f.stream().config().limit("max_consumers") == 0);
         if (begins(ServerFact.CONSUMERS_LIMITED) && !crowded.isEmpty()) {

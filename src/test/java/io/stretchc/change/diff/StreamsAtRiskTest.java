@@ -117,4 +117,15 @@ final class StreamsAtRiskTest {
                 .singleElement()
                 .satisfies(r -> assertThat(r.sentence()).startsWith("`n2` store more"));
     }
+
+    @Test
+    void aFirstLimitBelowWhatIsInUseIsNamed() {
+        ResolvedTopology topology = Topologies.resolve(TOPOLOGY);
+        ResolvedTopology limited = Topologies.resolve(TOPOLOGY.replace("10GB", "10GB, max_memory_store: 1MB"));
+        World world = World.of(topology).with("THREE", new World.Stream("n1", "n2", "n3"));
+        world.server("n2").memory = 2_000_000;
+
+        assertThat(StreamsAtRisk.of(world.look(), limited, Diffs.comparison().servers(topology, limited)))
+                .hasSize(1);
+    }
 }

@@ -44,6 +44,13 @@ class UpgradePlanTest {
     }
 
     @Test
+    void stricterSubscribePermissionsAreAWarning() {
+        assertThat(LostSite.planned(upgrade(SilentServer.world("2.15.3"), "2.15.4"))
+                        .warnings())
+                .anySatisfy(w -> assertThat(w).contains("refuses a wildcard subscription"));
+    }
+
+    @Test
     void anUnknownRunningVersionIsAWarningOfThePlan() {
         assertThat(LostSite.planned(upgrade(SilentServer.world("2.14.99"), "2.15.3"))
                         .warnings())

@@ -1,0 +1,94 @@
+package io.stretchc.change.diff;
+
+import io.stretchc.change.diff.ServerChange.Judged;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.SettingChange.How;
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.release.ReloadTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds changes after which a server could not decrypt its store. Adding a key, changing the cipher, and changing the key
+ * while the old one is {@code prev_key} are safe: the server converts its store when it starts (2.10.27, 2.15.3).
+ */
+final class EncryptionChanges {
+    private static final String KEY_LOST = "jetstream.encryption";
+    private static final String KEY_UNVERIFIED = "jetstream.encryption_unverified";
+    private static final Set<String> KEY = Set.of("key", "ek", "encryption_key", "tpm");
+    private static final Set<String> PREVIOUS_KEY = Set.of("prev_key", "prev_ek", "prev_encryption_key");
+
+    private EncryptionChanges() {}
+
+    /** The loss of the key between two configurations of a server; empty if it can still read its store. */
+    static Optional<Judged> between(ConfBlock before, ConfBlock after) {
+        Object old = setting(before, KEY);
+        Object key = setting(after, KEY);
+        if (old == null || !after.containsKey("jetstream")) {
+            return Optional.empty();
+        }
+        if (key == null) {
+            return Optional.of(change(KEY_LOST, How.REMOVED));
+        }
+        boolean kept = mayBeSame(old, key) || mayBeSame(old, setting(after, PREVIOUS_KEY));
+        return kept ? Optional.empty() : Optional.of(change(KEY_LOST, How.CHANGED));
+    }
+
+    /** For a server whose configuration differs in an unknown setting, which may be the key; empty without encryption. */
+    static Optional<Judged> unverified(ConfBlock after) {
+        return Optional.ofNullable(setting(after, KEY)).map(key -> change(KEY_UNVERIFIED, How.CHANGED));
+    }
+
+    /** Why no plan makes these changes. */
+    static List<Warning> warnings(List<ServerChange> servers) {
+        var warnings = new ArrayList<Warning>();
+        List<ServerName> lost = affected(servers, KEY_LOST);
+        if (!lost.isEmpty()) {
+            warnings.add(Warning.of(Warning.Kind.STREAMS, """
+                    %s could no longer read [its store|their stores]: the JetStream encryption key is removed or replaced.
+                    To rotate it, set the new key as `key` and the old one as `prev_key` (2.10 and later), apply that, and
+                    then remove `prev_key`. To end encryption, add new servers without a key, and then remove the old
+                    ones.""", lost));
+        }
+        List<ServerName> unverified = affected(servers, KEY_UNVERIFIED);
+        if (!unverified.isEmpty()) {
+            warnings.add(Warning.of(Warning.Kind.STREAMS, """
+                    %s may be unable to read [its store|their stores] after a restart: the configuration differs in a setting
+                    that servers do not report, which may be the JetStream encryption key. Plan again with `--from` and the
+                    topology or the configurations that run now.""", unverified));
+        }
+        return warnings;
+    }
+
+    private static List<ServerName> affected(List<ServerChange> servers, String kind) {
+        return servers.stream()
+                .filter(s -> s.changes(kind))
+                .map(ServerChange::name)
+                .toList();
+    }
+
+    /** A key in a running configuration cannot be compared with a variable that only the server knows. */
+    private static boolean mayBeSame(Object old, @Nullable Object key) {
+        return old.equals(key) || (old instanceof String && key instanceof ConfBlock.Unset);
+    }
+
+    private static @Nullable Object setting(ConfBlock configuration, Set<String> names) {
+        return configuration.block("jetstream").entrySet().stream()
+                .filter(entry -> names.contains(entry.getKey().toLowerCase(Locale.ROOT)))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Judged change(String kind, How how) {
+        return new Judged(
+                new SettingChange(kind, kind, how, "(the key in use)", ""),
+                new ReloadTable.Verdict(false, "the store is unreadable without its key"));
+    }
+}

@@ -1,0 +1,71 @@
+package io.stretchc.change.diff;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.cluster.status.World;
+import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EncryptionChangesTest {
+    private static final String TOPOLOGY = """
+            format: 1
+            cluster: { name: C, domain: hub, server_version: 2.12.15 }
+            defaults: { extra: { jetstream: { %s } } }
+            sites: [{ name: a, servers: [{ name: a1, host: h1 }, { name: a2, host: h2 }, { name: a3, host: h3 }] }]
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            key: { env: A } | ''
+            key: { env: A } | key: { env: B }
+            key: { env: A } | prev_key: { env: A }
+            EK: { env: A }  | key: { env: B }, prev_key: { env: C }
+            """)
+    void losingTheKeyIsRefused(String before, String after) {
+        assertThat(obstacles(before, after)).singleElement().asString().contains("could no longer read", "prev_key");
+        assertThat(Diffs.of(TOPOLOGY.formatted(before), TOPOLOGY.formatted(after), null)
+                        .warnings())
+                .anyMatch(w -> w.kind() == Warning.Kind.STREAMS);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                                    | key: { env: A }
+            key: { env: A }                       | encryption_key: { env: A }, cipher: aes
+            key: { env: A }                       | key: { env: B }, prev_key: { env: A }
+            key: { env: B }, prev_key: { env: A } | key: { env: B }
+            """)
+    void whatTheServerConvertsIsAllowed(String before, String after) {
+        assertThat(obstacles(before, after)).isEmpty();
+    }
+
+    @Test
+    void anUnexplainedDifferenceOnAnEncryptedServerIsRefused() {
+        ResolvedTopology topology = topology("key: { env: B }");
+        World world = World.of(topology);
+        world.server("a1").digest = "sha256:" + "0".repeat(64);
+        var comparison = new TopologyComparison(
+                new ConfigCompiler(Topologies.templates()),
+                Diffs.RELOADS,
+                Diffs.comparison().survival(),
+                name -> "b");
+
+        assertThat(TopologyComparison.obstacles(comparison.servers(world.look(), topology)))
+                .singleElement()
+                .asString()
+                .contains("`a1` may be unable to read its store", "--from");
+    }
+
+    private static List<String> obstacles(String before, String after) {
+        return TopologyComparison.obstacles(Diffs.comparison().servers(topology(before), topology(after)));
+    }
+
+    private static ResolvedTopology topology(String jetstream) {
+        return Topologies.resolve(TOPOLOGY.formatted(jetstream));
+    }
+}

@@ -1,0 +1,29 @@
+package io.stretchc.recovery.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.cluster.status.World;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import org.junit.jupiter.api.Test;
+
+class UnknownSettingsTest {
+    @Test
+    void aServerThatIsNotUpgradedYetGetsNoSettingThatItDoesNotKnow() {
+        ResolvedTopology topology = Topologies.resolve("""
+                format: 1
+                cluster: { name: C, server_version: 2.15.4 }
+                defaults: { extra: { max_connect_line: 8192 } }
+                sites: [{ name: a, servers: [{ name: a1, host: h1 }, { name: a2, host: h2 }, { name: a3, host: h3 }] }]
+                """);
+        World world = World.of(topology);
+        world.server("a1").version = "2.15.4";
+        world.server("a2").version = "2.15.4";
+        world.server("a3").version = "2.15.3";
+        var facts = new Facts(new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:0", null), null);
+
+        assertThat(Possible.refusals(Possible.Purpose.RESTART, facts))
+                .singleElement()
+                .satisfies(r -> assertThat(r.sentence()).contains("`a3` would not start", "`max_connect_line`"));
+    }
+}
