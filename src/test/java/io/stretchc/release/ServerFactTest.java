@@ -61,7 +61,6 @@ class ServerFactTest {
         SYNC_INTERVAL                2.9.99  | 2.10.0
         HANDSHAKE_FIRST              2.9.99  | 2.10.0
         EXCLUDING_TAGS               2.11.99 | 2.12.0
-        POST_QUANTUM_NKEYS           2.15.3  | 2.15.4
         WILDCARD_SUBSCRIPTIONS_COVERED 2.14.10 | 2.14.11 -- 2.14.99 | 2.15.0 -- 2.15.3 | 2.15.4
         STREAM_SETTINGS_OF_2_10      2.9.99  | 2.10.0
         """;

@@ -10,12 +10,10 @@ import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.Password;
-import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.UserSpec;
-import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -66,7 +64,6 @@ final class AccessRules implements Rule {
             }
             at.child("users").each(account.users(), (user, userAt) -> {
                 if (!doubts.within(userAt)) {
-                    postQuantum(user, cluster.version(), userAt, found);
                     if (!account.global() || !user.token()) {
                         identity(user, byCertificate(cluster.tls()), userAt, found);
                     }
@@ -147,19 +144,6 @@ final class AccessRules implements Rule {
     private static boolean byCertificate(Tls tls) {
         TlsBlock client = tls.of("client");
         return client != null && client.verifyAndMap();
-    }
-
-    private static void postQuantum(UserSpec user, @Nullable ServerVersion version, Path at, Diagnostics found) {
-        ServerFact accepted = ServerFact.POST_QUANTUM_NKEYS;
-        if (user.nkey() != null
-                && PublicNkey.isPostQuantum(user.nkey())
-                && version != null
-                && !accepted.isTrueFor(version)) {
-            found.add(Code.TP107, at.child("nkey"), """
-                    nats-server %s would not start: a post-quantum nkey needs %s.
-
-                    Use an Ed25519 nkey, or upgrade the servers first.""", version, accepted.since());
-        }
     }
 
     private static void identity(UserSpec user, boolean byCertificate, Path at, Diagnostics found) {

@@ -7,11 +7,6 @@ final class PublicNkey {
 
     private PublicNkey() {}
 
-    /** Returns whether a public key is an ML-DSA key. An Ed25519 key, which has 56 characters, can begin alike. */
-    static boolean isPostQuantum(String key) {
-        return key.startsWith("PQ", 1) && key.length() > 56;
-    }
-
     /** Returns whether a key has the right form, but not the right checksum: a CRC-16 (XMODEM), its lower byte first. */
     static boolean misspelt(String key) {
         if (!key.matches("[A-Z2-7]{56}")) {
