@@ -6,7 +6,7 @@ import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.JsonRedaction;
+import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
-import io.stretchc.language.diag.JsonRedaction;
+import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import io.stretchc.release.Quorum;

@@ -1,8 +1,8 @@
 package io.stretchc.cluster.snapshot;
 
-import io.stretchc.language.diag.JsonRedaction;
+import io.stretchc.compiler.compile.JsonRedaction;
+import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.platform.json.Inline;
-import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Key;
 import java.util.List;
 import java.util.Optional;
@@ -53,10 +53,7 @@ public record StreamConfig(
 
     /** The name of the stream that it mirrors; empty if it is an ordinary stream. */
     public Optional<String> mirror() {
-        return json.contains("\"mirror\"")
-                ? Optional.ofNullable(
-                        JsonText.tree(json).path("mirror").path("name").textValue())
-                : Optional.empty();
+        return json.contains("\"mirror\"") ? new StreamSettings(json).mirrorName() : Optional.empty();
     }
 
     /** Returns whether a server reported it. None does for a stream without a reachable replica. */
@@ -66,14 +63,7 @@ public record StreamConfig(
 
     /** The names of the streams that it sources. */
     public List<String> sources() {
-        if (!json.contains("\"sources\"")) {
-            return List.of();
-        }
-        return JsonText.tree(json)
-                .path("sources")
-                .valueStream()
-                .map(source -> source.path("name").asText())
-                .toList();
+        return json.contains("\"sources\"") ? new StreamSettings(json).sourceNames() : List.of();
     }
 
     /** The same configuration without the values that look like secrets. */

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.stretchc.language.diag.JsonRedaction;
 import io.stretchc.language.diag.Secrets;
 import io.stretchc.language.topology.StreamSpec;
 import java.time.Duration;
@@ -15,11 +14,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,7 +62,7 @@ public final class StreamEdit {
     private final StreamSettings current;
     private final StreamSettings declared;
     private final StreamSettings target;
-    private final Set<String> stated;
+    private final List<String> stated;
     private final SortedSet<String> compared = new TreeSet<>();
 
     private StreamEdit(String config, StreamSpec spec, Collection<String> dropped) {
@@ -74,7 +71,7 @@ public final class StreamEdit {
         current = new StreamSettings(config);
         target = new StreamSettings(config);
         declared = declaration(spec);
-        stated = spec.config().statedKeys().stream().map(StreamRequest::named).collect(Collectors.toSet());
+        stated = spec.config().statedKeys().stream().map(StreamRequest::named).toList();
     }
 
     /**

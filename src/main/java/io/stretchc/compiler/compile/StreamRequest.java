@@ -3,7 +3,6 @@ package io.stretchc.compiler.compile;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.language.diag.JsonRedaction;
 import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.StreamSpec;

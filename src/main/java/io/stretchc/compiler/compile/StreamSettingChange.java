@@ -2,13 +2,11 @@ package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.SettingChange.How;
-import io.stretchc.language.diag.JsonRedaction;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Key;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -23,8 +21,8 @@ public record StreamSettingChange(
         String setting,
         @Key(mayBeEmpty = true) String before,
         @Key(mayBeEmpty = true) String after) {
-    private static final Set<String> BLOCKS =
-            Set.of(StreamRequest.MIRROR, StreamSettings.SOURCES, "republish", "subject_transform");
+    private static final List<String> BLOCKS =
+            List.of(StreamRequest.MIRROR, StreamSettings.SOURCES, "republish", "subject_transform");
 
     static StreamSettingChange of(String setting, JsonNode before, JsonNode after) {
         return new StreamSettingChange(setting, json(redacted(setting, before)), json(after));
@@ -36,8 +34,13 @@ public record StreamSettingChange(
     }
 
     /** The new value; a missing node if the setting is removed. */
-    public JsonNode newValue() {
+    JsonNode newValue() {
         return JsonText.tree(after);
+    }
+
+    /** The entries of a new value that is a list of texts, such as the subjects. */
+    public List<String> newTexts() {
+        return JsonText.texts(newValue());
     }
 
     /** Returns whether a configuration has the new value. */

@@ -10,14 +10,14 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * The configuration of a stream as a mutable set of named settings. A setting is a field of the JetStream API, except that
  * each metadata key ({@code metadata.KEY}) and each source ({@code sources.NAME}) is a setting of its own.
  */
-final class StreamSettings {
+public final class StreamSettings {
     static final String METADATA = "metadata";
     static final String SOURCES = "sources";
 
@@ -25,16 +25,13 @@ final class StreamSettings {
     static final List<String> LIMITS =
             List.of("max_age", "max_bytes", "max_msgs", "max_msgs_per_subject", "max_msg_size", "max_consumers");
 
-    /** Texts that mean the same as an absent field. */
-    private static final Map<String, String> DEFAULT_TEXTS =
-            Map.of("compression", "none", "retention", "limits", "storage", "file", "discard", "old", "src", ">");
-
     private static final JsonNode ABSENT = MissingNode.getInstance();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private final ObjectNode config;
 
-    StreamSettings(String json) {
+    /** Reads a configuration in the JSON of the JetStream API. */
+    public StreamSettings(String json) {
         config = StreamRequest.read(json);
     }
 
@@ -67,7 +64,7 @@ final class StreamSettings {
     }
 
     /** Returns whether a setting has another value than its default. */
-    boolean has(String setting) {
+    public boolean has(String setting) {
         return !equivalent(setting, get(setting), ABSENT);
     }
 
@@ -81,11 +78,22 @@ final class StreamSettings {
 
     /** The settings that stand for its sources. */
     List<String> sourceSettings() {
+        return sourceNames().stream().map(name -> SOURCES + "." + name).toList();
+    }
+
+    /** The names of the streams that it sources, each once. */
+    public List<String> sourceNames() {
         return config.path(SOURCES)
                 .valueStream()
-                .map(source -> SOURCES + "." + source.path("name").asText())
+                .map(source -> source.path("name").asText())
                 .distinct()
                 .toList();
+    }
+
+    /** The name of the stream that it mirrors. */
+    public Optional<String> mirrorName() {
+        return Optional.ofNullable(
+                config.path(StreamRequest.MIRROR).path("name").textValue());
     }
 
     List<JsonNode> sources(String name) {
@@ -162,9 +170,21 @@ final class StreamSettings {
         return value.asBoolean() ? "true" : "";
     }
 
+    /** The text that means the same as an absent field. */
+    private static String defaultText(String name) {
+        return switch (name) {
+            case "compression" -> "none";
+            case "retention" -> "limits";
+            case "storage" -> "file";
+            case "discard" -> "old";
+            case "src" -> ">";
+            default -> "";
+        };
+    }
+
     private static String normalizedText(String name, String text) {
         if (!name.equals("opt_start_time")) {
-            return text.equals(DEFAULT_TEXTS.get(name)) ? "" : text;
+            return text.equals(defaultText(name)) ? "" : text;
         }
         try {
             return OffsetDateTime.parse(text).toInstant().toString();

@@ -8,8 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** What {@code STREAM.UPDATE} accepts, and what it does to the messages of a stream. */
 public final class StreamUpdateRules {
@@ -58,7 +56,7 @@ public final class StreamUpdateRules {
     /** The reasons why the changes do not fit the settings that the stream keeps, as clauses; empty if they fit. */
     public static List<String> incompatibilities(String config, List<StreamSettingChange> changes) {
         var result = new StreamSettings(StreamEdit.apply(config, changes));
-        Set<String> changed = changes.stream().map(StreamSettingChange::field).collect(Collectors.toSet());
+        List<String> changed = changes.stream().map(StreamSettingChange::field).toList();
         var reasons = new ArrayList<String>();
         if (result.has("sealed")) {
             FIXED_WHEN_SEALED.stream()

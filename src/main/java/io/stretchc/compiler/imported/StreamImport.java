@@ -4,10 +4,10 @@ import static io.stretchc.compiler.imported.CommonSettings.settings;
 import static io.stretchc.compiler.imported.ServerImport.put;
 import static io.stretchc.compiler.imported.ServerImport.putSome;
 
+import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfMeaning;
-import io.stretchc.language.diag.JsonRedaction;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.platform.json.JsonResult;

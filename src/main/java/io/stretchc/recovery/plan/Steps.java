@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Copy;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamEditOptions;
 import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
@@ -40,7 +41,6 @@ import io.stretchc.recovery.steps.StreamCondition.StreamOffPeer;
 import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
 import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
 import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
-import io.stretchc.recovery.steps.StreamEditOptions;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
@@ -233,7 +233,12 @@ final class Steps extends ServerSteps {
         }
         Object own = config.contains("\"metadata\"") ? fate.id() : has.placementTags();
         return manualUpdates.computeIfAbsent(
-                List.of(own, has.replicas(), ManualUpdate.keeping(config), placement(fate), replicas(fate)),
+                List.of(
+                        own,
+                        has.limit(StreamRequest.REPLICAS),
+                        ManualUpdate.keeping(config),
+                        placement(fate),
+                        replicas(fate)),
                 k -> ManualUpdate.recordingHome(config, placement(fate), replicas(fate)));
     }
 

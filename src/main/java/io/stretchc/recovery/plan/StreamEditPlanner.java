@@ -4,10 +4,10 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
@@ -91,9 +91,7 @@ final class StreamEditPlanner {
         }
         return new StreamId(stream.account(), mirror.name())
                 .in(facts.snapshot)
-                .filter(origin -> JsonText.tree(origin.config().json())
-                                .path("allow_direct")
-                                .asBoolean()
+                .filter(origin -> new StreamSettings(origin.config().json()).has("allow_direct")
                         != spec.config().mirrorDirect())
                 .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Quote.of(origin.name())
                         + ", which has to be changed first, with `--target`");
@@ -174,7 +172,7 @@ final class StreamEditPlanner {
     private List<String> uncoveredSubjects() {
         return changes.stream()
                 .filter(change -> change.setting().equals("subjects"))
-                .map(change -> JsonText.texts(change.newValue()))
+                .map(StreamSettingChange::newTexts)
                 .flatMap(subjects -> stream.stream().config().subjects().stream()
                         .filter(old -> subjects.stream().noneMatch(subject -> covers(subject, old))))
                 .toList();

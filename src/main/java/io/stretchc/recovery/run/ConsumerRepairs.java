@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.language.diag.JsonRedaction;
+import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.journal.Entry;

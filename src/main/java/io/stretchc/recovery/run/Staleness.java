@@ -7,8 +7,8 @@ import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.RecordedValues;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StreamAction.EditStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,8 +114,8 @@ public final class Staleness {
         Map<String, Step> after = byId(now);
         after.forEach((id, step) -> {
             Step old = before.get(id);
-            if (step.action() instanceof EditStream edit) {
-                compareEdits(old, step, edit, found);
+            if (RecordedValues.isEdit(step)) {
+                compareEdits(old, step, found);
             } else if (old == null) {
                 found.add("there is a new step, " + Quote.of(id));
             } else if (!old.action().equals(step.action())) {
@@ -138,24 +138,17 @@ public final class Staleness {
     }
 
     /** An edit that has less to do than the approved one is not stale: some of its values are at their target already. */
-    private static void compareEdits(@Nullable Step approved, Step now, EditStream edit, List<String> found) {
-        EditStream planned = approved != null && approved.action() instanceof EditStream action ? action : null;
-        List<String> unplanned = edit.changes().stream()
-                .filter(change -> planned == null || !includes(planned, change))
+    private static void compareEdits(@Nullable Step approved, Step now, List<String> found) {
+        List<String> unplanned = RecordedValues.unapproved(now, approved).stream()
                 .map(StreamSettingChange::describeOldValue)
                 .toList();
         if (!unplanned.isEmpty()) {
-            found.add("in the stream " + Quote.of(edit.stream().path()) + ", " + String.join(", ", unplanned)
+            String stream = Objects.requireNonNull(now.action().stream()).path();
+            found.add("in the stream " + Quote.of(stream) + ", " + String.join(", ", unplanned)
                     + ", which the plan does not expect");
         } else if (approved != null && now.risk().compareTo(approved.risk()) > 0) {
             found.add("the step " + Quote.of(now.id()) + " is now " + word(now) + " instead of " + word(approved));
         }
-    }
-
-    private static boolean includes(EditStream planned, StreamSettingChange change) {
-        return planned.changes().isEmpty()
-                ? planned.settings().contains(change.field())
-                : planned.changes().stream().anyMatch(other -> other.setting().equals(change.setting()));
     }
 
     private static String word(Step step) {

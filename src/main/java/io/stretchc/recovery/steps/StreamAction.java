@@ -18,6 +18,7 @@ import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
+import io.stretchc.compiler.compile.StreamEditOptions;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;

@@ -1,10 +1,11 @@
-package io.stretchc.language.diag;
+package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.stretchc.language.diag.Secrets;
 import io.stretchc.platform.json.JsonText;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,10 @@
-package io.stretchc.recovery.steps;
+package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.json.JsonText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,14 +12,6 @@ import java.util.Optional;
  * so a runbook needs no copy of it that could be stale or redacted.
  */
 public final class StreamEditOptions {
-    private static final Map<String, String> FLAGS = Map.of(
-            "allow_direct", "allow-direct",
-            "mirror_direct", "allow-mirror-direct",
-            "allow_rollup_hdrs", "allow-rollup",
-            "deny_delete", "deny-delete",
-            "deny_purge", "deny-purge",
-            "discard_new_per_subject", "discard-per-subject");
-
     private StreamEditOptions() {}
 
     /** The options; empty if one of the changes has none. {@code --metadata} is never used: it replaces all keys. */
@@ -38,11 +28,12 @@ public final class StreamEditOptions {
     }
 
     private static List<String> options(String setting, JsonNode value) {
-        if (FLAGS.containsKey(setting)) {
-            return List.of((value.asBoolean() ? "--" : "--no-") + FLAGS.get(setting));
-        }
         String option = "--" + setting.replace('_', '-') + "=";
         return switch (setting) {
+            case "allow_direct", "deny_delete", "deny_purge" -> flag(setting.replace('_', '-'), value);
+            case "mirror_direct" -> flag("allow-mirror-direct", value);
+            case "allow_rollup_hdrs" -> flag("allow-rollup", value);
+            case "discard_new_per_subject" -> flag("discard-per-subject", value);
             case "no_ack" -> List.of(value.asBoolean() ? "--no-ack" : "--ack");
             case "max_msgs", "max_msgs_per_subject", "max_bytes", "max_msg_size" ->
                 List.of(option + (value.asLong() > 0 ? value.asLong() : -1));
@@ -54,6 +45,10 @@ public final class StreamEditOptions {
             case "subjects" -> subjects(JsonText.texts(value));
             default -> List.of();
         };
+    }
+
+    private static List<String> flag(String name, JsonNode value) {
+        return List.of((value.asBoolean() ? "--" : "--no-") + name);
     }
 
     private static String duration(JsonNode nanoseconds) {
