@@ -1,61 +1,99 @@
-# GitHub: copy this to .github/workflows, and put the owner of the repository of stretchc and your topology in place of
-# OWNER and topologies/prod.yaml. Somebody who may approve the environment `production` reads the plan in the summary first.
+# GitHub: copy this to .github/workflows. Replace OWNER and VERSION with the owner and a tag or commit of the stretchc
+# repository, and adapt the topology's path and its password variables. The environment `production` needs reviewers,
+# who read the plan in the summary. The runners of plan, apply and drift must reach the cluster.
 on:
   pull_request:
   push: { branches: [main] }
   schedule: [{ cron: "0 3 * * *" }]
-permissions: { contents: read, pull-requests: write, security-events: write }
-env: # how stretchc logs in, as the nats CLI does
-  NATS_URL: nats://nats.example.com
-  NATS_USER: admin
-  NATS_PASSWORD: ${{ secrets.NATS_PASSWORD }}
+  workflow_dispatch:
+    inputs:
+      lost: { description: "For a failover: the site that is permanently lost" }
+      reason: { description: "For a failover: how you know that the site is lost and fenced" }
+permissions: {}
 
 jobs:
-  review:
+  review: # needs no credentials of the cluster
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-latest
+    permissions: { contents: read, pull-requests: write, security-events: write }
     steps:
       - uses: actions/checkout@v4
         with: { fetch-depth: 2 }
-      - uses: OWNER/stretchc/.github/actions/stretchc@main
+      - uses: OWNER/stretchc/.github/actions/stretchc@VERSION
         with: { do: review, topology: topologies/prod.yaml }
-      - uses: github/codeql-action/upload-sarif@v3
-        if: always()
+      # A private repository needs a licence for code scanning, and the permission `actions: read`.
+      - uses: github/codeql-action/upload-sarif@v4
+        if: always() && !github.event.repository.private
         with: { sarif_file: stretchc.sarif }
 
   plan:
-    if: github.event_name == 'push'
+    if: github.event_name == 'push' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
+    permissions: { contents: read }
     outputs:
       changes: ${{ steps.plan.outputs.changes }}
       plan-id: ${{ steps.plan.outputs.plan-id }}
     steps:
       - uses: actions/checkout@v4
-        with: { fetch-depth: 2 }
+        with: { fetch-depth: 0 }
       - id: plan
-        uses: OWNER/stretchc/.github/actions/stretchc@main
-        with: { do: plan, topology: topologies/prod.yaml }
+        uses: OWNER/stretchc/.github/actions/stretchc@VERSION
+        with: { do: plan, topology: topologies/prod.yaml, lost: "${{ inputs.lost }}" }
+        env: # The system user is enough to plan. With the other passwords, plan also compares configuration digests.
+          NATS_ADMIN_PASSWORD: ${{ secrets.NATS_ADMIN_PASSWORD }}
+          NATS_APP_PASSWORD: ${{ secrets.NATS_APP_PASSWORD }}
       - uses: actions/upload-artifact@v4
-        with: { name: plan, path: plan.yaml }
+        with: { name: plan, path: plan.yaml, overwrite: true }
 
-  apply:
+  apply: # after a failure or a cancellation, run this job again: it resumes
     needs: plan
     if: needs.plan.outputs.changes == 'true'
     runs-on: ubuntu-latest
     environment: production
     concurrency: production
+    permissions: { contents: write } # to record the applied revision under refs/stretchc
     steps:
       - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with: { name: plan }
-      - uses: OWNER/stretchc/.github/actions/stretchc@main
-        with: { do: apply, topology: topologies/prod.yaml, approve: "${{ needs.plan.outputs.plan-id }}" }
+      - name: Give the commands of `lifecycle` access to the hosts; leave this out if the runner has a key
+        env: # secrets of the environment `production`
+          SSH_KEY: ${{ secrets.SSH_KEY }}
+          SSH_KNOWN_HOSTS: ${{ secrets.SSH_KNOWN_HOSTS }}
+        run: |
+          umask 077
+          set -o noclobber # never replace a key of a self-hosted runner
+          mkdir -p ~/.ssh
+          printf '%s\n' "$SSH_KEY" > ~/.ssh/id_ed25519
+          printf '%s\n' "$SSH_KNOWN_HOSTS" >> ~/.ssh/known_hosts
+      - uses: OWNER/stretchc/.github/actions/stretchc@VERSION
+        with:
+          do: apply
+          topology: topologies/prod.yaml
+          approve: ${{ needs.plan.outputs.plan-id }}
+          lost: ${{ inputs.lost }}
+          reason: ${{ inputs.reason }}
+        env: # the system user, and a user of each account whose streams change
+          NATS_ADMIN_PASSWORD: ${{ secrets.NATS_ADMIN_PASSWORD }}
+          NATS_APP_PASSWORD: ${{ secrets.NATS_APP_PASSWORD }}
 
-  nightly:
+  drift:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
-    strategy: { fail-fast: false, matrix: { do: [drift, drill] } }
+    permissions: { contents: read }
     steps:
       - uses: actions/checkout@v4
-      - uses: OWNER/stretchc/.github/actions/stretchc@main
-        with: { do: "${{ matrix.do }}", topology: topologies/prod.yaml }
+      - uses: OWNER/stretchc/.github/actions/stretchc@VERSION
+        with: { do: drift, topology: topologies/prod.yaml }
+        env:
+          NATS_ADMIN_PASSWORD: ${{ secrets.NATS_ADMIN_PASSWORD }}
+          NATS_APP_PASSWORD: ${{ secrets.NATS_APP_PASSWORD }}
+
+  drill: # runs servers of its own, and needs no credentials
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    permissions: { contents: read }
+    steps:
+      - uses: actions/checkout@v4
+      - uses: OWNER/stretchc/.github/actions/stretchc@VERSION
+        with: { do: drill, topology: topologies/prod.yaml }

@@ -1,21 +1,36 @@
-# GitLab: include this file, set TOPOLOGY, and give the jobs an image with stretchc, git, curl and jq.
-# STRETCHC_TOKEN is a project access token with the scope `api`, for the comment on the merge request.
+# GitLab: include this file, set TOPOLOGY, and give the jobs an image with stretchc, bash, git, curl, jq and ssh.
+# Limit each CI/CD variable to the jobs that need it, by its environment scope:
+#   review        STRETCHC_TOKEN, a project access token with the scope `api`, for the comment on the merge request
+#   production*   the password variables of the topology
+#   production    SSH_KEY and SSH_KNOWN_HOSTS, as variables of type file, for the commands of `lifecycle`
+# Allow job tokens to push to the repository: apply records the applied revision under refs/stretchc.
 variables:
   TOPOLOGY: topologies/stretch.yaml
   GIT_DEPTH: 0
+  BASE: { value: "", description: "The revision that the servers run; by default, the last one that was applied" }
+  LOST: { value: "", description: "For a failover: the site that is permanently lost" }
+  REASON: { value: "", description: "For a failover: how you know that the site is lost and fenced" }
+  APPLY_OPTIONS: { value: "", description: "Further options of stretchc apply, separated by spaces" }
 
 stages: [review, plan, apply, nightly]
+
+.applied-ref: &applied-ref applied=refs/stretchc/applied/${TOPOLOGY//[^A-Za-z0-9_]/-}
 
 review:
   stage: review
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+  environment: { name: review, action: verify }
   script:
     - stretchc validate "$TOPOLOGY"
     - |
       mark="<!-- stretchc $TOPOLOGY -->"
       echo "$mark" > stretchc.md
-      stretchc diff "git:$CI_MERGE_REQUEST_DIFF_BASE_SHA:$TOPOLOGY" "$TOPOLOGY" --format markdown >> stretchc.md
+      if git cat-file -e "$CI_MERGE_REQUEST_DIFF_BASE_SHA:$TOPOLOGY" 2> /dev/null; then
+        stretchc diff "git:$CI_MERGE_REQUEST_DIFF_BASE_SHA:$TOPOLOGY" "$TOPOLOGY" --format markdown >> stretchc.md
+      else
+        stretchc simulate "$TOPOLOGY" --format markdown >> stretchc.md
+      fi
       api() { curl -fsS -H "PRIVATE-TOKEN: $STRETCHC_TOKEN" -H "Content-Type: application/json" "$@"; }
       notes="$CI_API_V4_URL/projects/$CI_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
       me=$(api "$CI_API_V4_URL/user" | jq .id)
@@ -28,38 +43,77 @@ review:
 plan:
   stage: plan
   rules:
-    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE == "push"
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE =~ /^(push|web)$/
+  environment: { name: production-read, action: verify }
   script:
+    - *applied-ref
+    # The last applied revision; until there is one, the branch before this push. plan checks it against the servers.
     - |
-      code=0
-      stretchc plan converge "$TOPOLOGY" --from "git:HEAD^1:$TOPOLOGY" -o plan.yaml --detailed-exitcode || code=$?
-      if [ $code != 0 ] && [ $code != 3 ]; then exit $code; fi
-      stretchc show plan.yaml
-      sed -n 's/^id: "sha256:\(.*\)"$/PLAN_ID=\1/p' plan.yaml > plan.env
+      if [ -z "$BASE" ] && [ -z "$LOST" ]; then
+        recorded=$(git ls-remote origin "$applied")
+        if [ -n "$recorded" ]; then
+          git fetch -q origin "$applied"
+          BASE=$(git rev-parse --short FETCH_HEAD)
+        elif git cat-file -e "$CI_COMMIT_BEFORE_SHA:$TOPOLOGY" 2> /dev/null; then
+          BASE=$CI_COMMIT_BEFORE_SHA
+        fi
+      fi
+    - stretchc plan "$TOPOLOGY" ${BASE:+--from "git:$BASE:$TOPOLOGY"} ${LOST:+--lost "$LOST"} -o plan.yaml
+    - stretchc show plan.yaml
+    - stretchc show plan.yaml --format json | jq -r '"PLAN_ID=" + (.id | ltrimstr("sha256:"))' > plan.env
   artifacts:
     paths: [plan.yaml]
     reports:
       dotenv: plan.env
 
-# Starts when somebody presses its button; a protected environment says who may.
+# Starts when somebody presses its button; a protected environment says who may. A retry resumes the plan.
 apply:
   stage: apply
   needs: [plan]
   rules:
-    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE == "push"
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE =~ /^(push|web)$/
       when: manual
   environment: production
   resource_group: production
   script:
-    - stretchc apply plan.yaml --approve "$PLAN_ID"
+    - *applied-ref
+    - |
+      if [ -n "${SSH_KEY:-}" ] && [ ! -e ~/.ssh/id_ed25519 ]; then
+        install -D -m 600 "$SSH_KEY" ~/.ssh/id_ed25519
+        cat "$SSH_KNOWN_HOSTS" >> ~/.ssh/known_hosts
+      fi
+    - if [ ! -d out ]; then stretchc compile "$TOPOLOGY"; fi
+    - read -ra options <<< "$APPLY_OPTIONS"
+    - >-
+      stretchc apply plan.yaml --topology "$TOPOLOGY" --approve "$PLAN_ID"
+      ${LOST:+--attest-lost "$LOST" --reason "$REASON"} "${options[@]}"
+    # Only a plan of this kind makes the whole cluster match the topology; an upgrade or a failover does not.
+    - |
+      kind=$(stretchc show plan.yaml --format json | jq -r .scenario.kind)
+      if [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $APPLY_OPTIONS == *--dry-run* ]]; then
+        echo "This revision is not recorded as applied. The next plan shows what is still pending."
+      elif ! git push -q --force origin "HEAD:$applied"; then
+        echo "Warning: the plan was applied, but the revision was not recorded. Allow job tokens to push."
+      fi
+  artifacts:
+    when: always
+    paths: [plan.yaml.journal.jsonl]
 
 nightly:
   stage: nightly
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
+  environment: { name: production-read, action: verify }
+  script:
+    - stretchc drift "$TOPOLOGY"
+
+# Runs servers of its own, and needs no credentials.
+drill:
+  stage: nightly
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
     - stretchc drill "$TOPOLOGY" --scenario recover --out drill
-    - stretchc drift "$TOPOLOGY"
   artifacts:
     when: always
     paths: [drill]

@@ -3,352 +3,353 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import io.stretchc.golden.GoldenFile;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.api.StreamConfiguration;
+import io.stretchc.platform.system.Threads;
+import io.stretchc.real.JobShell.Result;
+import io.stretchc.real.Pipeline.Run;
+import io.stretchc.real.Pipeline.Trigger;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.io.TempDir;
-import org.yaml.snakeyaml.Yaml;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The shell lines of the GitHub action, of the GitLab template and of the patch for Kubernetes, run as those do, in a
- * repository with a changed topology. A server on loopback takes the comments. They stand on a page of the documentation.
+ * The life of a cluster under each shipped pipeline, from the first commit to a failover. The servers run compiled files,
+ * a client keeps writing, and every job has a fresh clone and no terminal. nats-server 2.10 reports no digest of its
+ * configuration, so the two runs also cover both ways of checking {@code --from}.
  */
+@SuppressWarnings("NullAway.Init") // the test method sets the fields before the steps that use them
 final class PipelineIT {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern EXPRESSION = Pattern.compile("\\$\\{\\{ (.*?) }}");
-    private static final Path PAGE = Path.of("src/docs/reference/pull-requests.md");
-    private static final String TOPOLOGY = "topologies/stretch.yaml";
-    private static final String SMALL = "prod.yaml";
+    private static final String APPLIED = "refs/stretchc/applied/topologies-prod-yaml";
+    private static final String JOURNAL = "plan.yaml.journal.jsonl";
+    private static final Map<String, String> PASSWORDS =
+            Map.of("NATS_ADMIN_PASSWORD", "admin-secret", "NATS_APP_PASSWORD", "app-secret");
+    private static final List<String> FRA = List.of("nats-fra-1", "nats-fra-2", "nats-fra-3");
+    private static final List<String> SERVERS =
+            List.of("nats-ams-1", "nats-ams-2", "nats-ams-3", "nats-fra-1", "nats-fra-2", "nats-fra-3");
+    private static final String[] AMS_URLS = {"nats://127.0.0.1:18601", "nats://127.0.0.1:18602"};
+    private static final String TOPOLOGY = """
+            format: 1
+            cluster: { name: PAY, server_version: "%s", unique_tag: "unique:" }
+            defaults:
+              host: 127.0.0.1
+              listen: 127.0.0.1
+              store_dir: "%s/stores/{server}"
+              sync_interval: 2m
+            sites:
+              - name: fra
+                dc: fra
+                servers:
+                  - { name: nats-fra-1, tags: ["ha:1"], ports: { client: 18501, cluster: 18521 } }
+                  - { name: nats-fra-2, tags: ["ha:1"], ports: { client: 18502, cluster: 18522 } }
+                  - { name: nats-fra-3, ports: { client: 18503, cluster: 18523 } }
+              - name: ams
+                dc: ams
+                servers:
+                  - { name: nats-ams-1, tags: ["ha:1"], ports: { client: 18601, cluster: 18621 } }
+                  - { name: nats-ams-2, ports: { client: 18602, cluster: 18622 } }
+                  - { name: nats-ams-3, ports: { client: 18603, cluster: 18623 } }
+            placements:
+              - { name: stretched, tags: ["ha:1"] }
+            accounts:
+              - name: SYS
+                system: true
+                users: [{ user: admin, password: { env: NATS_ADMIN_PASSWORD } }]
+              - name: APP
+                users: [{ user: app, password: { env: NATS_APP_PASSWORD } }]
+            streams:
+              - { name: ORDERS, account: APP, subjects: ["orders.>"], replicas: 3, placement: stretched, storage: file, max_bytes: 100MB }
+            """;
 
     @TempDir
     private Path home = Path.of("");
 
-    private final Map<String, String> environment = new TreeMap<>();
-    private final List<ObjectNode> comments = new ArrayList<>();
-    private final Map<String, String> given = new TreeMap<>(
-            Map.of("inputs.topology", TOPOLOGY, "github.event.pull_request.number", "7", "github.token", "secret"));
-    private HttpServer forge;
+    private final AtomicLong lastAcknowledged = new AtomicLong();
+    private GitRepository repository;
+    private Pipeline pipeline;
+    private LoopbackHosts hosts;
+    private SystemView system;
+    private Client app;
 
-    @BeforeEach
-    void startAForgeAndARepository() throws Exception {
-        forge = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        forge.createContext("/", this::answer);
-        forge.start();
-        String url = "http://127.0.0.1:" + forge.getAddress().getPort();
-        environment.putAll(Map.of(
-                "GITHUB_API_URL", url,
-                "GITHUB_REPOSITORY", "acme/nats",
-                "GITHUB_ACTION_PATH",
-                        Path.of(".github/actions/stretchc").toAbsolutePath().toString(),
-                "GITHUB_PATH", home + "/path",
-                "GITHUB_OUTPUT", home + "/output",
-                "GITHUB_STEP_SUMMARY", home + "/summary",
-                "STRETCHC_STATE", home + "/state",
-                "PATH", Path.of("").toAbsolutePath() + ":" + System.getenv("PATH")));
-        environment.putAll(Map.of(
-                "CI_API_V4_URL", url,
-                "CI_PROJECT_ID", "3",
-                "CI_MERGE_REQUEST_IID", "7",
-                "CI_MERGE_REQUEST_DIFF_BASE_SHA", "HEAD^1",
-                "STRETCHC_TOKEN", "secret",
-                "TOPOLOGY", TOPOLOGY));
-        Files.createDirectories(home.resolve("repository/topologies"));
-        Files.copy(Path.of(TOPOLOGY), home.resolve("repository").resolve(TOPOLOGY));
-        shell("git init -q && git config user.name A && git config user.email a@example.com", Map.of());
-        commit();
-    }
-
-    @AfterEach
-    void stop() {
-        forge.stop(0);
-    }
-
-    @Test
-    void aPullRequestHasOneCommentThatFollowsIt() throws Exception {
-        var page = new StringBuilder("""
-                # What the comment on a pull request says
-
-                Three changes of `topologies/stretch.yaml`, each with the comment that the
-                [pipeline](../changes.md#in-a-pipeline) writes. A test makes this page.
-                """);
-        String old = Files.readString(Path.of(TOPOLOGY));
-        String last =
-                "      - { name: us_3, tags: [\"ha:2\"], ports: { client: 4225, cluster: 4245, monitor: 8225 } }\n";
-        section(
-                page,
-                "A site gets a fourth server",
-                old,
-                last,
-                last + last.replace("us_3", "us_7").replace("42", "43").replace("82", "83"));
-        section(page, "A stream moves into one site", old, "replicas: 3, placement: ha1", "replicas: 3, placement: us");
-        section(page, "A stream is kept once only", old, "replicas: 3, placement: ha1", "replicas: 1, placement: ha1");
-
-        assertThat(comments).hasSize(1);
-        new GoldenFile(PAGE).mustHold(page.toString());
-    }
-
-    private void section(StringBuilder page, String title, String old, String before, String after) throws Exception {
-        assertThat(old).contains(before);
-        Files.writeString(home.resolve("repository").resolve(TOPOLOGY), old.replace(before, after));
-        commit();
-        action("review");
-        shell("git reset -q --hard HEAD^1", Map.of());
-        page.append("\n## ").append(title).append("\n\n```diff\n");
-        before.lines()
-                .filter(l -> !after.contains(l))
-                .forEach(l -> page.append("- ").append(l.strip()).append('\n'));
-        after.lines()
-                .filter(l -> !before.contains(l))
-                .forEach(l -> page.append("+ ").append(l.strip()).append('\n'));
-        page.append("```\n\n");
-        comments.get(0)
-                .path("body")
-                .asText()
-                .lines()
-                .skip(1)
-                .forEach(l -> page.append(("> " + l).strip()).append('\n'));
-    }
-
-    @Test
-    void aMergeRequestHasOneCommentToo() throws Exception {
-        String old = Files.readString(Path.of(TOPOLOGY));
-        for (String replicas : List.of("replicas: 1", "replicas: 2")) {
-            Files.writeString(home.resolve("repository").resolve(TOPOLOGY), old.replace("replicas: 3", replicas));
-            commit();
-            gitlab("review");
-            shell("git reset -q --hard HEAD^1", Map.of());
-            assertThat(comments).singleElement().asString().contains(replicas.replace(":", " 3 →"));
-        }
-    }
-
-    @Test
-    @Tag("long")
-    void aMergedChangeIsPlannedAndAppliedOnceItsIdIsApproved() throws Exception {
-        startLab();
+    @ParameterizedTest
+    @CsvSource({"GitHub, 2.12.15", "GitLab, 2.10.27"})
+    void aClusterIsOperatedFromItsFirstCommitToAFailover(String product, String version) throws Exception {
+        repository = new GitRepository(home);
+        pipeline =
+                product.equals("GitHub") ? new GitHubPipeline(home, repository) : new GitLabPipeline(home, repository);
+        pipeline.secrets.putAll(PASSWORDS);
+        pipeline.secrets.putAll(Map.of("SSH_KEY", "unused", "SSH_KNOWN_HOSTS", "unused"));
+        hosts = new LoopbackHosts(home.resolve("hosts"), version, PASSWORDS);
+        ScheduledExecutorService writer = Threads.timers("writer", 1);
         try {
-            given.put("inputs.topology", SMALL);
-            limitPayloads();
-            action("plan");
-            Map<String, String> outputs = outputs("output");
-            assertThat(outputs).containsEntry("changes", "true");
-            assertThat(home.resolve("summary")).content().contains("configure-a_1");
+            startServers(TOPOLOGY.formatted(version, home) + hosts.lifecycle());
+            firstCommitListsAndChecksCredentials();
+            streams()
+                    .addStream(StreamConfiguration.builder()
+                            .name("UNDECLARED")
+                            .subjects("undeclared")
+                            .replicas(3)
+                            .build());
+            Future<?> unused = writer.scheduleWithFixedDelay(this::publish, 0, 200, TimeUnit.MILLISECONDS);
 
-            given.put("inputs.approve", outputs.get("plan-id"));
-            action("apply");
-            action("drift");
-            given.put("inputs.base", "HEAD");
-            action("plan");
-            assertThat(outputs("output")).containsEntry("changes", "false");
+            aMergeWithoutChangesGivesAnEmptyPlan();
+            anUnappliedChangeIsNeverReportedAsNoChanges();
+            anImpossibleChangeFailsThePlan();
+            aStreamSettingChangedByHandMakesThePlanStale();
+            aServerSettingChangedByHandMakesThePlanStale();
+            aSecondApplyIsRefusedAndAKilledOneResumes();
+            assertSucceeds(pipeline.job("drift", new Run(Trigger.SCHEDULE, repository.push("main"), Map.of())));
+
+            writer.shutdown();
+            assertThat(writer.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+            aSiteFailsOver();
         } finally {
-            shell("stretchc lab down", Map.of());
+            writer.shutdownNow();
+            stop();
         }
     }
 
-    @Test
-    void gitLabAppliesThePlanThatItsReadersSaw() throws Exception {
-        startLab();
-        try {
-            environment.put("TOPOLOGY", SMALL);
-            limitPayloads();
-            assertThat(gitlab("plan")).contains("configure-a_1");
-
-            environment.putAll(outputs("repository/plan.env"));
-            assertThat(gitlab("apply")).contains("done: all");
-        } finally {
-            shell("stretchc lab down", Map.of());
+    private void startServers(String topology) throws Exception {
+        repository.write(Pipeline.TOPOLOGY, topology);
+        repository.commit();
+        Path compiled = Compiled.text("prod.yaml", topology, home).resolve("PAY");
+        for (String server : SERVERS) {
+            hosts.start(server, compiled);
         }
+        system = SystemView.connect(
+                RealCluster.client(AMS_URLS).userInfo("admin", "admin-secret").build());
+        app = Client.connect(
+                RealCluster.client(AMS_URLS).userInfo("app", "app-secret").build());
+        awaitHealthy();
     }
 
-    @Test
-    @Tag("long")
-    void gitLabRehearsesAndComparesAtNight() throws Exception {
-        shell("stretchc lab up " + TOPOLOGY + " --ports 17700", Map.of());
-        try {
-            assertThat(gitlab("nightly")).contains("recover without us: passed", "The cluster matches the topology.");
-        } finally {
-            shell("stretchc lab down", Map.of());
-        }
+    private void firstCommitListsAndChecksCredentials() throws Exception {
+        Run run = push();
+        pipeline.secrets.remove("NATS_APP_PASSWORD");
+        assertThat(assertSucceeds(pipeline.job("plan", run)))
+                .contains("create-APP-ORDERS", "APP: the variable `NATS_APP_PASSWORD`");
+
+        run.inputs().put("options", "--dry-run");
+        assertThat(assertRefused(pipeline.job("apply", run))).contains("set NATS_APP_PASSWORD");
+
+        run.inputs().clear();
+        pipeline.secrets.putAll(PASSWORDS);
+        assertApplied(run);
+        assertThat(orders().getReplicas()).isEqualTo(3);
     }
 
-    /** Kubernetes tells both containers to end; the server's hook waits for the answer of the other. */
-    @Test
-    @Timeout(120)
-    void anEvictedServerStopsOnceNoGroupLosesItsQuorum() throws Exception {
-        JsonNode pod = yaml(Path.of("src/docs/examples/statefulset.yaml")).at("/spec/template/spec/containers");
-        var started = new ArrayList<Process>();
-        startLab();
-        try {
-            long server = new ObjectMapper()
-                    .readTree(shell("stretchc lab status --format json", Map.of()))
-                    .at("/labs/0/servers/0/pid")
-                    .asLong();
-            Files.writeString(home.resolve("nats.pid"), String.valueOf(server));
-            shell("stretchc lab kill b_1", Map.of());
-            Process hook = inPod(pod.at("/0/lifecycle/preStop/exec/command"), "hook.txt");
-            started.add(hook);
-            Process beside = inPod(pod.at("/1/command"), "beside.txt");
-            started.add(beside);
-            await().untilAsserted(() ->
-                    assertThat(home.resolve("beside.txt")).content().contains("no: `a_1` cannot be stopped now"));
-            beside.destroy();
-            assertThat(hook.isAlive()).isTrue();
+    private void aMergeWithoutChangesGivesAnEmptyPlan() throws Exception {
+        commitReadme("What this repository is for");
+        Run run = push();
 
-            shell("stretchc lab start b_1", Map.of());
-            assertThat(hook.waitFor()).isZero();
-            assertThat(beside.waitFor()).isZero();
-            assertThat(home.resolve("beside.txt")).content().contains("yes: `a_1` can be stopped now");
-            await().until(() -> ProcessHandle.of(server).isEmpty());
-        } finally {
-            started.forEach(Process::destroyForcibly);
-            shell("stretchc lab down", Map.of());
-        }
+        assertThat(assertSucceeds(pipeline.job("plan", run))).contains("No changes to cluster");
+        assertThat(run.artifacts().get("plan.yaml")).contains("steps: []");
+        assertThat(assertSucceeds(pipeline.job("apply", run))).containsAnyOf("The job was skipped", "has no steps");
     }
 
-    /** Starts a command of a container of the pod `a_1`, with its mounts in the directory of this test. */
-    private Process inPod(JsonNode command, String output) throws IOException {
-        Files.createDirectories(home.resolve("answer"));
-        var words = new ArrayList<>(List.of(
-                "bash", "-c", "eval \"$(stretchc lab env)\"; STRETCHC_STATE=none HOSTNAME=a_1 exec \"$@\"", "bash"));
-        command.forEach(word -> words.add(word.asText()
-                .replace("/answer", home + "/answer")
-                .replace("/topology", home + "/repository")
-                .replace("nats-server ", Binaries.of("2.12.15") + " ")
-                .replace("/var/run/nats", home.toString())));
-        var builder = new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectOutput(home.resolve(output).toFile());
-        builder.environment().putAll(environment);
-        return builder.start();
-    }
+    /** The change is the first of two commits in a push that is never applied, and {@code --from} then claims it was. */
+    private void anUnappliedChangeIsNeverReportedAsNoChanges() throws Exception {
+        commitChange(
+                "NATS_APP_PASSWORD } }", "NATS_APP_PASSWORD }, permissions: { publish: { deny: [\"secret.>\"] } } }");
+        commitReadme("Who may publish what");
+        assertReloadsAllServers(push());
 
-    /** Three servers in as many sites, from a topology that is committed. */
-    private void startLab() throws Exception {
-        shell(
-                "stretchc init " + SMALL + " --cluster PROD --sites a,b,c --servers 1 --server-version 2.12.15",
-                Map.of());
-        commit();
-        shell("stretchc lab up " + SMALL + " --ports 17700", Map.of());
-    }
+        commitReadme("Whom to call");
+        Run run = push();
+        assertReloadsAllServers(new Run(Trigger.PUSH, run.push(), Map.of("base", "HEAD")));
+        assertReloadsAllServers(run);
+        assertApplied(run);
 
-    private void limitPayloads() throws Exception {
-        Path file = home.resolve("repository").resolve(SMALL);
-        Files.writeString(
-                file, Files.readString(file).replace("\ndefaults:\n", "\ndefaults:\n  limits: { max_payload: 2MB }\n"));
-        commit();
-    }
-
-    private Map<String, String> outputs(String file) throws IOException {
-        var found = new TreeMap<String, String>();
-        Files.readAllLines(home.resolve(file)).forEach(l -> found.put(l.split("=", 2)[0], l.split("=", 2)[1]));
-        return found;
-    }
-
-    /** Runs the steps of the action for this input, as GitHub does. */
-    private void action(String what) throws Exception {
-        JsonNode action = yaml(Path.of(".github/actions/stretchc/action.yml"));
-        var inputs = new TreeMap<>(given);
-        action.path("inputs").properties().forEach(input -> {
-            if (input.getValue().has("default")) {
-                String value = evaluated(input.getValue().path("default").asText(), inputs);
-                inputs.putIfAbsent("inputs." + input.getKey(), value);
-            }
-        });
-        String condition = "inputs.do == '" + what + "'";
-        for (JsonNode step : action.path("runs").path("steps")) {
-            if (step.path("if").asText(condition).equals(condition)) {
-                var variables = new TreeMap<String, String>();
-                step.path("env")
-                        .properties()
-                        .forEach(e ->
-                                variables.put(e.getKey(), evaluated(e.getValue().asText(), inputs)));
-                shell(step.path("run").asText(), variables);
-            }
-        }
-    }
-
-    private static String evaluated(String text, Map<String, String> values) {
-        return EXPRESSION.matcher(text).replaceAll(m -> {
-            assertThat(values).containsKey(m.group(1));
-            return Matcher.quoteReplacement(String.valueOf(values.get(m.group(1))));
+        await().untilAsserted(() -> {
+            app.connection().publish("secret.plans", new byte[0]);
+            assertThat(app.connection().getLastError()).contains("Permissions Violation");
         });
     }
 
-    /** Runs the lines of a job, as GitLab does. */
-    private String gitlab(String job) throws Exception {
-        var lines = new ArrayList<String>();
-        yaml(Path.of("src/docs/examples/gitlab-ci.yml"))
-                .path(job)
-                .path("script")
-                .forEach(l -> lines.add(l.asText()));
-        return shell(String.join("\n", lines), Map.of());
+    private void assertReloadsAllServers(Run run) throws Exception {
+        assertSucceeds(pipeline.job("plan", run));
+        assertThat(run.artifacts().get("plan.yaml"))
+                .contains(SERVERS.stream().map(server -> "configure-" + server).toList())
+                .contains("restart: []");
     }
 
-    private String shell(String script, Map<String, String> more) throws Exception {
-        Path out = home.resolve("out.txt");
-        var builder = new ProcessBuilder("bash", "--noprofile", "--norc", "-eo", "pipefail", "-c", script)
-                .directory(home.resolve("repository").toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(out.toFile());
-        builder.environment().putAll(environment);
-        builder.environment().putAll(more);
-        int code = builder.start().waitFor();
-        String text = Files.readString(out);
-        assertThat(code).as(script + "\n" + text).isZero();
-        return text;
+    private void anImpossibleChangeFailsThePlan() throws Exception {
+        commitChange("storage: file", "storage: memory");
+
+        assertThat(assertRefused(pipeline.job("plan", push()))).contains("`storage`");
+        commitChange("storage: memory", "storage: file");
     }
 
-    private void commit() throws Exception {
-        shell("git add -A && git commit -qm change", Map.of());
+    private void aStreamSettingChangedByHandMakesThePlanStale() throws Exception {
+        commitChange("max_bytes: 100MB", "max_bytes: 200MB");
+        Run run = push();
+        assertSucceeds(pipeline.job("plan", run));
+        streams()
+                .updateStream(StreamConfiguration.builder(orders())
+                        .maxBytes(500L << 20)
+                        .build());
+
+        assertThat(assertRefused(pipeline.job("apply", run))).contains("max_bytes", "500MB");
+        assertThat(orders().getMaxBytes()).isEqualTo(500L << 20);
     }
 
-    /** Lists, makes and changes comments, as GitHub and GitLab do. */
-    private void answer(HttpExchange call) throws IOException {
-        String path = call.getRequestURI().getPath();
-        JsonNode sent = JSON.readTree(call.getRequestBody());
-        Object answer = switch (call.getRequestMethod()) {
-            case "GET" ->
-                path.equals("/user")
-                        ? Map.of("id", 5)
-                        : String.valueOf(call.getRequestURI().getQuery()).contains("page=2") ? List.of() : comments;
-            case "POST" -> {
-                ObjectNode comment = JSON.createObjectNode().put("id", 100 + comments.size());
-                comment.putObject("user").put("type", "Bot");
-                comment.putObject("author").put("id", 5);
-                comments.add(comment.set("body", sent.path("body")));
-                yield comment;
-            }
-            default -> {
-                assertThat(path).endsWith("s/100");
-                yield comments.get(0).set("body", sent.path("body"));
-            }
-        };
-        byte[] bytes = JSON.writeValueAsBytes(answer);
-        call.getResponseHeaders().add("Content-Type", "application/json");
-        call.sendResponseHeaders(200, bytes.length);
-        call.getResponseBody().write(bytes);
-        call.close();
+    private void aServerSettingChangedByHandMakesThePlanStale() throws Exception {
+        commitChange(
+                "  sync_interval: 2m\n",
+                "  sync_interval: 2m\n  extra: { jetstream: { max_outstanding_catchup: 8MB } }\n");
+        Run run = push();
+        assertSucceeds(pipeline.job("plan", run));
+        hosts.reconfigureByHand("nats-ams-3", "max_connections: 4321");
+        await().untilAsserted(() -> assertThat(system.ask("$SYS.REQ.SERVER.PING.VARZ", "{}"))
+                .anyMatch(reply -> reply.at("/data/max_connections").asInt() == 4321));
+
+        assertThat(assertRefused(pipeline.job("apply", run)))
+                .contains("`max_connections` of server `nats-ams-3` is now `4321`");
     }
 
-    private static JsonNode yaml(Path file) throws IOException {
-        return JSON.valueToTree(new Yaml().load(Files.readString(file)));
+    /** The pending change restarts all servers. The first job dies between the stop and the start of one. */
+    private void aSecondApplyIsRefusedAndAKilledOneResumes() throws Exception {
+        Run run = push();
+        assertSucceeds(pipeline.job("plan", run));
+        hosts.holdStarts();
+        ExecutorService runner = Executors.newSingleThreadExecutor();
+        try {
+            Future<Result> first = runner.submit(() -> pipeline.job("apply", run));
+            await().until(() -> !hosts.heldServer().isEmpty() || first.isDone());
+            assertThat(first.isDone() ? first.get().log() : "still running").isEqualTo("still running");
+
+            assertThat(assertRefused(pipeline.job("apply", run)))
+                    .containsPattern("Another apply is working .* on .*, process \\d+, plan \\w+");
+        } finally {
+            runner.shutdownNow();
+        }
+        assertThat(runner.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+        hosts.releaseStarts();
+
+        assertThat(assertApplied(run))
+                .contains("Resuming from the observed state", "configure-" + hosts.heldServer() + ": done");
+        awaitHealthy();
+        assertThat(orders().getMaxBytes()).isEqualTo(200L << 20);
+    }
+
+    private void aSiteFailsOver() throws Exception {
+        awaitHealthy();
+        String applied = repository.revision(APPLIED);
+        for (String server : FRA) {
+            hosts.kill(server);
+        }
+        commitReadme("The incident");
+        assertThat(assertRefused(pipeline.job("plan", push()))).contains("--lost fra");
+
+        var run = new Run(
+                Trigger.MANUAL, repository.push("main"), Map.of("lost", "fra", "reason", "power is cut; $(id)"));
+        assertSucceeds(pipeline.job("plan", run));
+        assertSucceeds(pipeline.job("apply", run));
+
+        assertThat(run.artifacts().get(JOURNAL))
+                .contains("\"reason\":\"power is cut; $(id)\"", "\"event\":\"finished\"");
+        assertThat(repository.revision(APPLIED)).isEqualTo(applied);
+        assertThat(lastAcknowledged).hasPositiveValue();
+        assertThat(streams().getStreamInfo("ORDERS").getStreamState().getMsgCount())
+                .isGreaterThanOrEqualTo(lastAcknowledged.get());
+        for (String subject : List.of("orders.after", "undeclared")) {
+            assertThat(app.connection()
+                            .jetStream()
+                            .publish(subject, new byte[0])
+                            .hasError())
+                    .isFalse();
+        }
+    }
+
+    private void publish() {
+        try {
+            lastAcknowledged.set(app.connection()
+                    .jetStream()
+                    .publish("orders.new", new byte[16])
+                    .getSeqno());
+        } catch (IOException | JetStreamApiException e) {
+            // not acknowledged, as during an election
+        }
+    }
+
+    /** Waits until all servers are current members of the meta group and all replicas are current. */
+    private void awaitHealthy() {
+        await().untilAsserted(() -> {
+            assertThat(system.metaLeaders())
+                    .singleElement()
+                    .extracting(SystemView::members)
+                    .satisfies(members -> assertThat(members).containsExactlyInAnyOrderElementsOf(SERVERS));
+            Stretchc answer = Stretchc.run(
+                    PASSWORDS,
+                    "ok-to-stop",
+                    "nats-fra-1",
+                    repository.file(Pipeline.TOPOLOGY).toString());
+            assertThat(answer.code()).as(answer.toString()).isZero();
+        });
+    }
+
+    private JetStreamManagement streams() throws IOException {
+        return app.connection().jetStreamManagement();
+    }
+
+    private StreamConfiguration orders() throws Exception {
+        return streams().getStreamInfo("ORDERS").getConfiguration();
+    }
+
+    private void commitChange(String before, String after) throws Exception {
+        String topology = Files.readString(repository.file(Pipeline.TOPOLOGY));
+        assertThat(topology).contains(before);
+        repository.write(Pipeline.TOPOLOGY, topology.replace(before, after));
+        repository.commit();
+    }
+
+    private void commitReadme(String text) throws Exception {
+        repository.write("README.md", text);
+        repository.commit();
+    }
+
+    private Run push() throws Exception {
+        return new Run(Trigger.PUSH, repository.push("main"), Map.of());
+    }
+
+    /** Runs the job {@code apply}, which must keep a journal without secrets and record the revision. */
+    private String assertApplied(Run run) throws Exception {
+        String log = assertSucceeds(pipeline.job("apply", run));
+        assertThat(run.artifacts().get(JOURNAL)).contains("\"event\":\"finished\"");
+        assertThat(log + run.artifacts()).doesNotContain(PASSWORDS.values());
+        assertThat(repository.revision(APPLIED)).as(log).isEqualTo(run.push().after());
+        return log;
+    }
+
+    private static String assertSucceeds(Result job) {
+        assertThat(job.code()).as(job.log()).isZero();
+        return job.log();
+    }
+
+    private static String assertRefused(Result job) {
+        assertThat(job.code()).as(job.log()).isEqualTo(4);
+        return job.log();
+    }
+
+    private void stop() throws Exception {
+        hosts.killAll();
+        if (system != null) {
+            system.close();
+        }
+        if (app != null) {
+            app.close();
+        }
     }
 }

@@ -1,0 +1,93 @@
+package io.stretchc.real;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Runs the jobs of {@code gitlab-ci.yml}, with the variable scopes that its header prescribes. */
+final class GitLabPipeline extends Pipeline {
+    private static final Map<String, String> INPUT_VARIABLES =
+            Map.of("base", "BASE", "lost", "LOST", "reason", "REASON", "options", "APPLY_OPTIONS");
+
+    GitLabPipeline(Path home, GitRepository repository) {
+        super(home, repository);
+    }
+
+    @Override
+    JobShell.Result job(String name, Run run) throws Exception {
+        JsonNode template = readYaml("src/docs/examples/gitlab-ci.yml");
+        JsonNode job = template.required(name.equals("drift") ? "nightly" : name);
+        JobShell machine = newMachine();
+        checkOut(machine, run, template.at("/variables/GIT_DEPTH").asInt());
+        machine.export(variables(template, run));
+        machine.export(scopedSecrets(job, machine));
+        if (job.has("needs")) {
+            restorePlan(machine, run);
+            machine.export(run.outputs());
+        }
+
+        var script = new ArrayList<String>();
+        job.required("script").forEach(line -> script.add(line.asText()));
+        JobShell.Result result = machine.run(String.join("\n", script), Map.of());
+
+        JsonNode artifacts = job.path("artifacts");
+        if (result.code() == 0 || artifacts.path("when").asText().equals("always")) {
+            for (JsonNode path : artifacts.path("paths")) {
+                keepArtifact(machine, run, path.asText());
+            }
+            if (artifacts.has("reports")) {
+                run.outputs()
+                        .putAll(readVariables(machine.workspace()
+                                .resolve(artifacts.at("/reports/dotenv").asText())));
+            }
+        }
+        return result;
+    }
+
+    private Map<String, String> variables(JsonNode template, Run run) {
+        var variables = new TreeMap<String, String>();
+        template.required("variables")
+                .properties()
+                .forEach(variable -> variables.put(
+                        variable.getKey(),
+                        variable.getValue()
+                                .path("value")
+                                .asText(variable.getValue().asText())));
+        run.inputs().forEach((input, value) -> variables.put(INPUT_VARIABLES.get(input), value));
+        variables.putAll(Map.of(
+                "TOPOLOGY",
+                TOPOLOGY,
+                "CI_COMMIT_BEFORE_SHA",
+                run.trigger() == Trigger.PUSH ? run.push().before() : "0".repeat(40),
+                "CI_MERGE_REQUEST_DIFF_BASE_SHA",
+                "HEAD^1",
+                "CI_API_V4_URL",
+                apiUrl,
+                "CI_PROJECT_ID",
+                "3",
+                "CI_MERGE_REQUEST_IID",
+                "7"));
+        return variables;
+    }
+
+    private Map<String, String> scopedSecrets(JsonNode job, JobShell machine) throws Exception {
+        String environment =
+                job.at("/environment/name").asText(job.path("environment").asText());
+        var variables = new TreeMap<String, String>();
+        if (environment.equals("review")) {
+            variables.put("STRETCHC_TOKEN", "project-token");
+        }
+        for (Map.Entry<String, String> secret : secrets.entrySet()) {
+            if (secret.getKey().startsWith("NATS_") && environment.startsWith("production")) {
+                variables.put(secret.getKey(), secret.getValue());
+            } else if (environment.equals("production")) {
+                Path file = Files.writeString(machine.home().resolve(secret.getKey()), secret.getValue());
+                variables.put(secret.getKey(), file.toString());
+            }
+        }
+        return variables;
+    }
+}

@@ -1,0 +1,88 @@
+package io.stretchc.real;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Servers on loopback that run compiled files, and that a topology's {@code lifecycle} commands operate. */
+final class LoopbackHosts {
+    private final Path directory;
+    private final JobShell operator;
+
+    /** Creates the hosts, on which servers run with these environment variables. */
+    LoopbackHosts(Path directory, String version, Map<String, String> environment) throws Exception {
+        this.directory = Files.createDirectories(directory);
+        this.operator = new JobShell(directory.resolveSibling("operator"));
+        Files.copy(Path.of("src/test/resources/io/stretchc/pipeline/host"), script());
+        Files.createSymbolicLink(directory.resolve("nats-server"), Binaries.of(version));
+        Files.writeString(
+                directory.resolve("environment"),
+                environment.entrySet().stream()
+                        .map(entry -> entry.getKey() + "=" + entry.getValue() + "\n")
+                        .collect(Collectors.joining()));
+        operator.require("chmod +x " + script());
+    }
+
+    private Path script() {
+        return directory.resolve("host");
+    }
+
+    /** The {@code lifecycle} of a topology that runs here. */
+    String lifecycle() {
+        return """
+                lifecycle:
+                  kind: command
+                  start: [HOST, start, "{server}", "{config}"]
+                  stop: [HOST, stop, "{server}"]
+                  reload: [HOST, reload, "{server}", "{config}"]
+                  deploy: [HOST, deploy, "{server}", "{config}"]
+                  copy: [HOST, copy, "{server}", "{store}", "{run}"]
+                  set_aside: [HOST, set-aside, "{server}", "{store}", "{run}"]
+                """.replace("HOST", script().toString());
+    }
+
+    void start(String server, Path compiled) throws Exception {
+        operator.require("%s start %s %s/servers/%2$s.conf".formatted(script(), server, compiled));
+    }
+
+    /** Ends a server at once, as a power failure does. */
+    void kill(String server) throws Exception {
+        operator.require(script() + " kill " + server);
+    }
+
+    /** Adds a line to the configuration of a running server and reloads it, behind the back of the pipeline. */
+    void reconfigureByHand(String server, String line) throws Exception {
+        operator.require("cd %s && echo '%s' >> servers/server.conf && kill -HUP $(cat pid)"
+                .formatted(directory.resolve(server), line));
+    }
+
+    /** Makes the next start of a server wait until the process that asked for it is killed. */
+    void holdStarts() throws Exception {
+        operator.require("mkfifo " + directory.resolve("hold"));
+    }
+
+    /** The server whose start is waiting; empty if there is none. */
+    String heldServer() throws IOException {
+        Path held = directory.resolve("held");
+        return Files.exists(held) ? Files.readString(held).strip() : "";
+    }
+
+    void releaseStarts() throws IOException {
+        Files.delete(directory.resolve("hold"));
+    }
+
+    void killAll() throws Exception {
+        List<Path> servers;
+        try (Stream<Path> entries = Files.list(directory)) {
+            servers =
+                    entries.filter(entry -> Files.exists(entry.resolve("pid"))).toList();
+        }
+        for (Path server : servers) {
+            kill(String.valueOf(server.getFileName()));
+        }
+    }
+}

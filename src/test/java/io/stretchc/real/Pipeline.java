@@ -1,0 +1,106 @@
+package io.stretchc.real;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.stretchc.real.GitRepository.Push;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.yaml.snakeyaml.Yaml;
+
+/** Runs the jobs of a shipped pipeline definition, each on a fresh machine with a fresh clone. */
+abstract class Pipeline {
+    static final String TOPOLOGY = "topologies/prod.yaml";
+
+    final GitRepository repository;
+
+    /** The secrets that the project has configured. */
+    final Map<String, String> secrets = new ConcurrentHashMap<>();
+
+    /** The address of the API that takes comments. */
+    String apiUrl = "";
+
+    private final Path home;
+
+    /** What starts a pipeline. */
+    enum Trigger {
+        PULL_REQUEST,
+        PUSH,
+        MANUAL,
+        SCHEDULE
+    }
+
+    /**
+     * One run of the pipeline, with what its jobs pass on to each other.
+     *
+     * @param inputs the values that an operator enters: {@code lost}, {@code reason}, {@code base} and {@code options}
+     * @param artifacts the content of the files that jobs have kept, by path
+     */
+    record Run(
+            Trigger trigger,
+            Push push,
+            Map<String, String> inputs,
+            Map<String, String> outputs,
+            Map<String, String> artifacts) {
+        Run(Trigger trigger, Push push, Map<String, String> inputs) {
+            this(trigger, push, new HashMap<>(inputs), new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
+        }
+    }
+
+    Pipeline(Path home, GitRepository repository) {
+        this.home = home;
+        this.repository = repository;
+    }
+
+    /** Runs the job {@code review}, {@code plan}, {@code apply}, {@code drift} or {@code drill}. */
+    abstract JobShell.Result job(String name, Run run) throws Exception;
+
+    /** A fresh machine. It shares the cache of nats-server binaries, since it cannot download them. */
+    JobShell newMachine() throws IOException {
+        var machine = new JobShell(Files.createTempDirectory(home, "runner"));
+        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
+        machine.export(Map.of("XDG_CACHE_HOME", cache));
+        return machine;
+    }
+
+    /** Fetches the commit of a run; a depth of 0 fetches its whole history. */
+    void checkOut(JobShell machine, Run run, int depth) throws Exception {
+        machine.require(
+                "git init -q . && git remote add origin '%s' && git fetch -q %s origin %s && git checkout -q FETCH_HEAD"
+                        .formatted(
+                                repository.url(),
+                                depth == 0 ? "" : "--depth " + depth,
+                                run.push().after()));
+    }
+
+    static void keepArtifact(JobShell machine, Run run, String path) throws IOException {
+        Path file = machine.workspace().resolve(path);
+        if (Files.isRegularFile(file)) {
+            run.artifacts().put(path, Files.readString(file));
+        }
+    }
+
+    static void restorePlan(JobShell machine, Run run) throws IOException {
+        Files.writeString(
+                machine.workspace().resolve("plan.yaml"), run.artifacts().get("plan.yaml"));
+    }
+
+    /** Reads a file of lines such as {@code name=value}; empty if it does not exist. */
+    static Map<String, String> readVariables(Path file) throws IOException {
+        var variables = new TreeMap<String, String>();
+        if (Files.exists(file)) {
+            Files.readAllLines(file).stream()
+                    .map(line -> line.split("=", 2))
+                    .forEach(pair -> variables.put(pair[0], pair[1]));
+        }
+        return variables;
+    }
+
+    static JsonNode readYaml(String file) throws IOException {
+        return new ObjectMapper().valueToTree(new Yaml().load(Files.readString(Path.of(file))));
+    }
+}
