@@ -27,6 +27,7 @@
       <item name="Lose a site" href="lost-site.html"/>
       <item name="Change a cluster" href="changes.html"/>
       <item name="Stream settings" href="stream-settings.html"/>
+      <item name="Pipelines" href="pipelines.html"/>
       <item name="Take over a cluster" href="take-over.html"/>
       <item name="Commands" href="reference/commands.html"/>
       <item name="Keys of a topology" href="reference/topology.html"/>

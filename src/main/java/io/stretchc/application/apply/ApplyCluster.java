@@ -27,6 +27,7 @@ import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -189,6 +190,11 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         try (var transfer = JnatsTransfer.connect(login, accounts().greetings(login))) {
             return backups.restore(action, transfer, sending);
         }
+    }
+
+    @Override
+    public Optional<Call> restoreConsumers(StreamId stream) {
+        return backups.restoreConsumers(stream, this);
     }
 
     /** Acquires the cluster lock, which is held until this object is closed. The cluster must have been observed. */

@@ -2,7 +2,6 @@ package io.stretchc.application.apply;
 
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import io.stretchc.application.backup.BackupRun;
 import io.stretchc.application.imported.RunningSettings;
 import io.stretchc.application.lab.LabChange;
 import io.stretchc.application.session.Console;
@@ -12,7 +11,6 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LostServers;
 import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.application.session.SplitBrainGuard;
-import io.stretchc.backups.store.BackupFault;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -26,9 +24,11 @@ import io.stretchc.platform.system.OnExit;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ChangedValues;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.Engine;
@@ -38,10 +38,10 @@ import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import io.stretchc.render.BackupView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -139,6 +139,7 @@ public final class ApplyRun {
         }
         boolean resumesFromJournal = touched(progress);
         var staleness = new StalePlanCheck(console, plan, source, topology, backups, seen);
+        ChangedValues.check(plan, progress, seen);
         staleness.checkConfigurations(progress);
         if (!resumesFromJournal) {
             reconstructed = reconstructProgress(topology, seen);
@@ -168,7 +169,7 @@ public final class ApplyRun {
         stillLost(lost, seen);
         source.keep();
         if (options.backupTo() != null && !resumesFromJournal) {
-            backUp(options.backupTo(), topology, seen);
+            new BackupBeforeApply(console, options.connection(), topology.topology()).take(options.backupTo(), seen);
         }
         if (topology.lab().isEmpty() || (!plan.scenario().changesTopology() && knows(topology))) {
             return next(source, carryOut(topology, journal, cluster, driver, consent));
@@ -222,17 +223,6 @@ public final class ApplyRun {
         Optional<String> alive = lost.refusal(plan, seen);
         if (alive.isPresent()) {
             throw ApplyFailure.refused("%s", alive.get());
-        }
-    }
-
-    /** Backs up all streams first. A stream without a leader is named and skipped: such streams are the reason for the plan. */
-    private void backUp(String directory, LiveTopology topology, ClusterSnapshot seen) throws ApplyFailure, QueryFault {
-        try (var accounts = new LiveAccounts(options.connection().logins(console, topology.topology()))) {
-            BackupView view =
-                    new BackupRun(console, directory, 2, 128 << 10, 8 << 20).take(seen, accounts, List.of(), List.of());
-            console.err().print(view.text());
-        } catch (BackupFault | LoginFault e) {
-            throw ApplyFailure.refused("There is no backup, and nothing was done. %s", e.getMessage());
         }
     }
 
@@ -330,7 +320,13 @@ public final class ApplyRun {
             return ExitCode.STOPPED;
         }
         List<String> broken = ((Engine.End.Finished) end).broken();
-        console.say("done: all " + plan.steps().size() + " steps"
+        Collection<StepId> skipped = journal.progress.skipped();
+        String steps = skipped.isEmpty()
+                ? "all " + plan.steps().size() + " steps"
+                : Quote.text(
+                        "%s of %s steps, with %s skipped",
+                        plan.steps().size() - skipped.size(), plan.steps().size(), skipped);
+        console.say("done: " + steps
                 + (broken.isEmpty()
                         ? ", and the cluster is as this plan leaves it."
                         : ". These conditions should hold at the end, but do not:"));
@@ -426,7 +422,9 @@ public final class ApplyRun {
                     step.before().stream().filter(c -> !c.holds(seen)).findFirst();
             boolean awaits = !step.after().isEmpty();
             String state = "can be done now";
-            if (progress.done(step.id())) {
+            if (progress.state(step.id()) == StepState.SKIPPED) {
+                state = "skipped by an earlier run";
+            } else if (progress.done(step.id())) {
                 state = "done by an earlier run";
             } else if (awaits && step.after().stream().allMatch(c -> c.holds(seen))) {
                 state = "already holds";

@@ -1,5 +1,7 @@
 package io.stretchc.application.apply;
 
+import static io.stretchc.recovery.plan.ObservedConfiguration.shown;
+
 import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -80,9 +82,5 @@ final class ConfigurationDrift {
                 .map(digest -> Quote.text("""
                         server `%s` has loaded a configuration with another digest, so a setting that it does not report
                         has changed, such as a user or a permission""", before.server()));
-    }
-
-    private static String shown(String value) {
-        return value.isEmpty() ? "the default" : Quote.of(value);
     }
 }

@@ -33,6 +33,7 @@ import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.plan.DroppedSettings;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
@@ -75,13 +76,14 @@ public record Convergence(Console console, @Nullable String from, List<String> t
             part.add(target);
         }
         var baseline = new ServerBaseline(console, seen, after);
-        ServerChanges servers = serverChanges(topology, part, baseline);
-        Scenario.Converge scenario = part.scenario(servers.changes(), servers.retagged(), servers.leaving());
+        Differences differences = differences(topology, part, baseline);
+        Scenario.Converge scenario = part.scenario(differences.servers(), differences.retagged(), differences.leaving())
+                .dropping(differences.dropped());
         if (topology.lab().isPresent()) {
             return Planner.plan(input, scenario); // a lab runs files of its own, and keeps the topology they came from
         }
         PlanResult result = Planner.plan(input, scenario.expecting(baseline.observed(scenario.reconfigured())));
-        Optional<String> unchecked = baseline.unchecked(servers.changes().stream()
+        Optional<String> unchecked = baseline.unchecked(differences.servers().stream()
                 .filter(change -> scenario.changes(change.name()))
                 .toList());
         if (unchecked.isPresent() && result instanceof PlanResult.NothingToDo) {
@@ -94,13 +96,17 @@ public record Convergence(Console console, @Nullable String from, List<String> t
     }
 
     /**
-     * What changes about servers.
+     * What differs from the previous topology or, without one, from what the servers report.
      *
      * @param retagged servers that run with other tags than the topology gives them
      * @param leaving servers that the topology no longer has
+     * @param dropped settings of streams that the topology no longer declares
      */
-    private record ServerChanges(
-            List<ServerChange> changes, List<ServerName> retagged, List<Scenario.Former> leaving) {}
+    private record Differences(
+            List<ServerChange> servers,
+            List<ServerName> retagged,
+            List<Scenario.Former> leaving,
+            List<DroppedSettings> dropped) {}
 
     /** There can be no such plan. */
     private static final class Obstacle extends Exception {
@@ -112,7 +118,7 @@ public record Convergence(Console console, @Nullable String from, List<String> t
         }
     }
 
-    private ServerChanges serverChanges(LiveTopology topology, Part part, ServerBaseline baseline) throws Obstacle {
+    private Differences differences(LiveTopology topology, Part part, ServerBaseline baseline) throws Obstacle {
         ClusterSnapshot seen = part.seen();
         ResolvedTopology after = part.after();
         TopologyComparison comparison = Comparisons.of(console);
@@ -126,10 +132,11 @@ public record Convergence(Console console, @Nullable String from, List<String> t
                         + " up, do not apply this plan: `stretchc plan restore` brings them back.");
             }
             byPerson(console, part.of(undeclared(after, seen)), after);
-            return new ServerChanges(comparison.servers(seen, after), List.of(), List.of());
+            return new Differences(comparison.servers(seen, after), List.of(), List.of(), List.of());
         }
         if (ConfFiles.named(old)) {
-            return new ServerChanges(changesFromFiles(old, after, seen, baseline), retagged(seen, after), List.of());
+            return new Differences(
+                    changesFromFiles(old, after, seen, baseline), retagged(seen, after), List.of(), List.of());
         }
         ResolvedTopology before =
                 TopologyLoader.read(console, old, after.backbone().version());
@@ -156,7 +163,11 @@ public record Convergence(Console console, @Nullable String from, List<String> t
                     topology.""", givenUp, them, them, ShownWord.of(site.text()), them));
         }
         List<ServerChange> changes = kept == null ? baseline.changesFrom(old, ran) : comparison.servers(ran, after);
-        return new ServerChanges(changes, retagged(seen, after), former(topology, ran.backbone(), seen));
+        return new Differences(
+                changes,
+                retagged(seen, after),
+                former(topology, ran.backbone(), seen),
+                DroppedSettings.between(before, after));
     }
 
     /** The change from configurations that servers run with. */

@@ -106,7 +106,8 @@ final class ConvergePlan extends Transition {
                 .ifPresent(text -> warn(part.settings().contains("cluster.routes"), "%s", text));
         String settings = part.settings().isEmpty()
                 ? ""
-                : " Settings of servers that change: " + Quote.all(part.settings()) + ".";
+                : " Settings of servers that change: " + Quote.all(part.settings()) + "."
+                        + ObservedConfiguration.describe(part.observed());
         return end(
                 !part.partial(),
                 "All servers answer, and every stream has all of its replicas. Servers change one at a time. Several"
@@ -299,7 +300,7 @@ final class ConvergePlan extends Transition {
     /** One planner for each declared stream that exists and may change. */
     private List<StreamEditPlanner> editPlanners() {
         var dropped = new HashMap<StreamId, List<String>>();
-        // DROPPED
+        part.droppedSettings().forEach(entry -> dropped.put(entry.stream(), entry.settings()));
         return streams.stream()
                 .filter(stream -> !stream.gone() && part.changes(stream.id()))
                 .flatMap(stream -> facts.wanted.of(stream.stream()).stream()

@@ -5,6 +5,8 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 
@@ -31,6 +33,26 @@ public record ObservedConfiguration(
                     Quote.sentence(change.written(change.before())),
                     Quote.sentence(change.written(change.after())));
         }
+    }
+
+    /** Lists each distinct change with its old and new value and its servers, as sentences that follow another one. */
+    static String describe(List<ObservedConfiguration> configurations) {
+        var servers = new LinkedHashMap<ReportedChange, List<ServerName>>();
+        configurations.forEach(configuration -> configuration.changes().stream()
+                .filter(change -> !change.before().isEmpty() || !change.after().isEmpty())
+                .forEach(change -> servers.computeIfAbsent(change, key -> new ArrayList<>())
+                        .add(configuration.server())));
+        var text = new StringBuilder();
+        servers.forEach((change, names) -> text.append(' ')
+                .append(Quote.text(
+                        "`%s`: %s → %s on %s.",
+                        change.setting(), shown(change.before()), shown(change.after()), names)));
+        return text.toString();
+    }
+
+    /** A value in a sentence. */
+    public static String shown(String value) {
+        return value.isEmpty() ? "(not set)" : Quote.of(value);
     }
 
     public static ObservedConfiguration of(ServerState server, List<SettingChange> changes) {

@@ -284,6 +284,7 @@ public sealed interface Scenario {
      * @param onlyStreams the streams that change, besides those that the servers need to be changed
      * @param former the servers that leave, as the topology before declared them
      * @param observed what the servers that get a new configuration ran when the plan was created
+     * @param droppedSettings the settings of streams that only the previous topology declared
      */
     record Converge(
             @Key(mayBeEmpty = true) List<ServerName> reload,
@@ -293,7 +294,8 @@ public sealed interface Scenario {
             @Key(optional = true) List<StreamId> onlyStreams,
             @Key(optional = true) List<Former> former,
             @Key(optional = true) List<String> settings,
-            @Key(optional = true) List<ObservedConfiguration> observed)
+            @Key(optional = true) List<ObservedConfiguration> observed,
+            @Key(optional = true) List<DroppedSettings> droppedSettings)
             implements Scenario {
         /** A change that replaces the configurations of its servers, whatever they run by then. */
         public Converge(
@@ -304,12 +306,27 @@ public sealed interface Scenario {
                 List<StreamId> onlyStreams,
                 List<Former> former,
                 List<String> settings) {
-            this(reload, restart, reroute, onlyServers, onlyStreams, former, settings, List.of());
+            this(reload, restart, reroute, onlyServers, onlyStreams, former, settings, List.of(), List.of());
         }
 
         /** This change, on condition that its servers still run these configurations. */
         public Converge expecting(List<ObservedConfiguration> configurations) {
-            return new Converge(reload, restart, reroute, onlyServers, onlyStreams, former, settings, configurations);
+            return new Converge(
+                    reload,
+                    restart,
+                    reroute,
+                    onlyServers,
+                    onlyStreams,
+                    former,
+                    settings,
+                    configurations,
+                    droppedSettings);
+        }
+
+        /** This change, which also returns these settings of streams to their defaults. */
+        public Converge dropping(List<DroppedSettings> dropped) {
+            return new Converge(
+                    reload, restart, reroute, onlyServers, onlyStreams, former, settings, observed, dropped);
         }
 
         /** The servers that get a new configuration. */
