@@ -1,17 +1,14 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Attendance;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.MetaCondition.MajorityWithout;
-import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
-import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.util.List;
@@ -41,11 +38,11 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
             return Optional.empty();
         }
         List<Condition> conditions = step.after().stream()
-                .filter(condition -> !isAboutHealth(condition))
+                .filter(condition -> !condition.isAboutHealth())
                 .toList();
         StreamId stream = action.stream();
         if (stream != null) {
-            return conditions.isEmpty() && !action.is(Trait.CREATES)
+            return conditions.isEmpty() && action.changes().isEmpty() && !action.is(Trait.CREATES)
                     ? Optional.empty()
                     : Optional.of(new StepEffect(step, new StreamSubject(stream, action.getClass()), conditions));
         }
@@ -55,17 +52,10 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
                 .map(peerId -> new StepEffect(step, new ServerSubject(peerId), conditions));
     }
 
-    private static boolean isAboutHealth(Condition condition) {
-        return condition instanceof MetaCurrent
-                || condition instanceof MajorityWithout
-                || condition instanceof StreamWhole
-                || condition instanceof StreamCurrent;
-    }
-
     /** Returns whether the cluster shows this effect. */
     boolean isVisible(ClusterSnapshot seen, Attendance servers, EndCheck configurations) {
         StreamId stream = step.action().stream();
-        if (stream != null && stream.in(seen).isEmpty()) {
+        if (stream != null && stream.in(seen).filter(this::hasNewSettings).isEmpty()) {
             return false;
         }
         ServerName started = step.action().starts();
@@ -78,6 +68,12 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
             return false;
         }
         return conditions.stream().allMatch(condition -> condition.holds(seen));
+    }
+
+    private boolean hasNewSettings(StreamState stream) {
+        return step.action().changes().stream()
+                .allMatch(change -> stream.config().isKnown()
+                        && change.isAppliedIn(stream.config().json()));
     }
 
     /** Returns whether the step is about a stand-in, which has the same name as the server it stands in for. */

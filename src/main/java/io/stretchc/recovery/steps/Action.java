@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -65,6 +66,11 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
 
     /** The streams that copy from the stream of this action, if the action changes their leaders. */
     default List<StreamId> copyingStreams() {
+        return List.of();
+    }
+
+    /** The settings of its stream that it changes, with their old and new values. */
+    default List<StreamSettingChange> changes() {
         return List.of();
     }
 

@@ -73,6 +73,11 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         return false;
     }
 
+    /** Returns whether it is about replicas being current, which changes without any step. */
+    default boolean isAboutHealth() {
+        return false;
+    }
+
     /** Returns whether it prevents messages from being deleted. */
     default boolean protectsMessages() {
         return false;

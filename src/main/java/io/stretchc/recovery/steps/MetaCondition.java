@@ -114,6 +114,11 @@ public sealed interface MetaCondition extends Condition {
     @Said("{servers} [is a current member|are current members] of the meta group")
     record MetaCurrent(List<ServerName> servers) implements MetaCondition, Condition.OfServers {
         @Override
+        public boolean isAboutHealth() {
+            return true;
+        }
+
+        @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.metaCurrent(this);
         }
@@ -219,6 +224,11 @@ public sealed interface MetaCondition extends Condition {
      */
     @Said("the meta group and every stream with three replicas or more keep a current majority without `{server}`")
     record MajorityWithout(ServerName server) implements MetaCondition {
+        @Override
+        public boolean isAboutHealth() {
+            return true;
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.majorityWithout(this);

@@ -119,6 +119,11 @@ public sealed interface StreamCondition extends Condition {
             {lastSequence} or later, and no durable consumer lacks a leader or a current replica""")
     record StreamWhole(StreamId stream, int replicas, long lastSequence) implements StreamCondition {
         @Override
+        public boolean isAboutHealth() {
+            return true;
+        }
+
+        @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamWhole(this);
         }
@@ -142,6 +147,11 @@ public sealed interface StreamCondition extends Condition {
             the stream `{stream}` has a leader, and {members} or more members that answer, all current, up to
             sequence {lastSequence} or later""")
     record StreamCurrent(StreamId stream, int members, long lastSequence) implements StreamCondition {
+        @Override
+        public boolean isAboutHealth() {
+            return true;
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamCurrent(this);
