@@ -73,6 +73,8 @@ final class FencingIT {
             cluster.awaitLeaderAmong(view, List.of("eu_1", "eu_2"));
             assertBoot(finalNo(), "A stand-in is running under its name", "servers/us_1.conf");
 
+            await().untilAsserted(() ->
+                    assertThat(run("plan", "-o", home + "/restore.yaml").code()).isZero());
             try (var lost = RealCluster.boot(Binaries.of("2.12.15"), partitioned(compiled), home, ENVIRONMENT)) {
                 assertThat(lost.names()).isEqualTo(US);
                 assertSplitBrain();
@@ -115,12 +117,16 @@ final class FencingIT {
         Stretchc plan = run("plan", "--server", SURVIVOR);
         assertThat(plan.code()).isEqualTo(4);
         assertThat(plan.err()).contains("refused: Split-brain", "Do not repair the link yet");
+
+        Stretchc apply = Stretchc.run(ENVIRONMENT, "apply", home + "/restore.yaml", "--dry-run", "--server", SURVIVOR);
+        assertThat(apply.code()).isEqualTo(4);
+        assertThat(apply.err()).contains("Split-brain");
     }
 
     /** Configurations with which the servers of {@code us} reach only each other, while clients reach them as before. */
     private Path partitioned(Path compiled) throws IOException {
-        Path apart =
-                Files.createDirectories(home.resolve("partitioned/servers")).getParent();
+        Path apart = home.resolve("partitioned");
+        Files.createDirectories(apart.resolve("servers"));
         Files.copy(compiled.resolve("accounts.conf"), apart.resolve("accounts.conf"));
         for (String server : US) {
             String file = "servers/" + server + ".conf";

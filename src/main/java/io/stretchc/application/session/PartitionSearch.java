@@ -96,10 +96,22 @@ final class PartitionSearch {
     /** Returns whether every declared server answers itself, and not by a stand-in, and no other process was seen. */
     private boolean complete(Partition partition) {
         return partition.servers().size() == partition.snapshot().members().size()
-                && topology.backbone().servers().stream()
-                        .allMatch(declared -> partition.servers().stream()
-                                .anyMatch(
-                                        s -> s.name().equals(declared.name()) && Tag.same(s.tags(), declared.tags())));
+                && topology.backbone().servers().stream().allMatch(declared -> answersIn(partition, declared));
+    }
+
+    private static boolean answersIn(Partition partition, ServerModel declared) {
+        return partition.servers().stream()
+                .anyMatch(s -> s.name().equals(declared.name()) && Tag.same(s.tags(), declared.tags()));
+    }
+
+    /** A server that expects the TLS handshake first sends no greeting, so only the topology says who it may be. */
+    private boolean mayHideServer(Greeting greeting, Partition observed) {
+        ClusterModel cluster = topology.backbone();
+        return greeting.hangs()
+                && logins.system().tls().first()
+                && cluster.all()
+                        .filter(s -> withoutScheme(cluster.url(s)).equals(withoutScheme(greeting.url())))
+                        .noneMatch(s -> answersIn(observed, s));
     }
 
     /**
@@ -113,11 +125,11 @@ final class PartitionSearch {
         return Stream.concat(answers(given).stream(), sameInstallation ? declared.stream() : Stream.empty())
                 .filter(g -> g.speaker()
                         .map(s -> s.cluster().equals(topology.backbone().name()))
-                        .orElseGet(() -> g.hangs() && logins.system().tls().first()))
+                        .orElseGet(() -> mayHideServer(g, observed)))
                 .toList();
     }
 
-    /** A server that expects the TLS handshake first sends no greeting, which takes longer to find out. */
+    /** It takes longer to find out that a server sends no greeting. */
     private List<Greeting> answers(Greetings greetings) {
         return logins.system().tls().first() ? greetings.all() : greetings.repeated();
     }
