@@ -2,6 +2,7 @@ package io.stretchc.cli;
 
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
+import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.plan.Convergence;
 import io.stretchc.application.plan.DueChoice;
 import io.stretchc.application.plan.PlanMaking;
@@ -103,7 +104,13 @@ final class ApplyCommand extends Command {
                 && plan.plan().steps().stream().noneMatch(s -> s.id().text().equals(pause))) {
             throw misuse("The plan has no step " + Quote.of(pause) + "; `stretchc show` lists them.");
         }
-        return new ApplyRun(console, options(made, due ? file.get() : topology.get()), plan.plan(), plan.id()).run();
+        return new ApplyRun(
+                        console,
+                        options(made, due ? file.get() : topology.get()),
+                        plan.plan(),
+                        plan.id(),
+                        Comparisons.of(console))
+                .run();
     }
 
     /** Makes the plan that is due, and shows it in short; ends with DIFFERENT when there is one. */

@@ -3,6 +3,7 @@ package io.stretchc.real;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,7 +19,7 @@ final class LoopbackHosts {
         this.directory = Files.createDirectories(directory);
         this.operator = new JobShell(directory.resolveSibling("operator"));
         Files.copy(Path.of("src/test/resources/io/stretchc/pipeline/host"), script());
-        Files.createSymbolicLink(directory.resolve("nats-server"), Binaries.of(version));
+        Files.copy(Binaries.of(version), directory.resolve("nats-server"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.writeString(
                 directory.resolve("environment"),
                 environment.entrySet().stream()

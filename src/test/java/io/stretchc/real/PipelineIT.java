@@ -279,6 +279,7 @@ final class PipelineIT {
                     .jetStream()
                     .publish("orders.new", new byte[16])
                     .getSeqno());
+            app.connection().jetStream().publish("undeclared", new byte[16]);
         } catch (IOException | JetStreamApiException e) {
             // not acknowledged, as during an election
         }

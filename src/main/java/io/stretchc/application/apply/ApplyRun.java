@@ -11,6 +11,7 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LostServers;
 import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.application.session.SplitBrainGuard;
+import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -61,13 +62,15 @@ public final class ApplyRun {
     private final Plan plan;
     private final String id;
     private final ApplyBackups backups;
+    private final TopologyComparison comparison;
     private final String run = UUID.randomUUID().toString().substring(0, 8);
     private final String by;
     private long answering;
     /** The entries of an earlier run whose journal is missing; they go into the new journal. */
     private List<Entry> reconstructed = List.of();
 
-    public ApplyRun(Console console, ApplyOptions options, Plan plan, String id) {
+    public ApplyRun(Console console, ApplyOptions options, Plan plan, String id, TopologyComparison comparison) {
+        this.comparison = comparison;
         this.console = console;
         this.options = options;
         this.plan = plan;
@@ -138,7 +141,7 @@ public final class ApplyRun {
             throw ApplyFailure.refused("%s", split.get());
         }
         boolean resumesFromJournal = touched(progress);
-        var staleness = new StalePlanCheck(console, plan, source, topology, backups, seen);
+        var staleness = new StalePlanCheck(comparison, plan, source, topology, backups, seen);
         ChangedValues.check(plan, progress, seen);
         staleness.checkConfigurations(progress);
         if (!resumesFromJournal) {

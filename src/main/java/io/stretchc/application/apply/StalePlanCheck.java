@@ -3,9 +3,8 @@ package io.stretchc.application.apply;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES;
 import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
 
-import io.stretchc.application.plan.Comparisons;
-import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.diag.Quote;
@@ -24,7 +23,7 @@ import java.util.Optional;
 
 /** Refuses a plan that no longer fits the cluster, before {@code apply} changes anything. */
 record StalePlanCheck(
-        Console console,
+        TopologyComparison comparison,
         Plan plan,
         PlanTopology source,
         LiveTopology topology,
@@ -43,7 +42,7 @@ record StalePlanCheck(
                 .filter(configuration -> pending.contains(configuration.server()))
                 .toList();
         refuseIfChanged(ConfigurationDrift.find(
-                expected, Comparisons.of(console), seen, topology.adopting(seen).topology()));
+                expected, comparison, seen, topology.adopting(seen).topology()));
     }
 
     /**

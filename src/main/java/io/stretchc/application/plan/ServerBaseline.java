@@ -18,7 +18,9 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ObservedConfiguration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -113,9 +115,8 @@ final class ServerBaseline {
     private Optional<ServerChange> changeFromEarlierRevision(ServerChange declared, GitHistory history) {
         ServerName server = declared.name();
         String revision = seen.server(server)
-                .map(state -> state.now().configured())
-                .flatMap(loaded ->
-                        history.supersededVersionAt(OffsetDateTime.parse(loaded).toInstant()))
+                .flatMap(ServerBaseline::loadTime)
+                .flatMap(history::supersededVersionAt)
                 .orElse(null);
         Candidate earlier = revision == null
                 ? null
@@ -133,6 +134,16 @@ final class ServerBaseline {
         }
         onEarlierRevision.computeIfAbsent(revision, key -> new ArrayList<>()).add(server);
         return Optional.of(change);
+    }
+
+    /** When a server last loaded its configuration; empty if it did not report a valid time. */
+    private static Optional<Instant> loadTime(ServerState server) {
+        try {
+            return Optional.ofNullable(server.now().configured())
+                    .map(time -> OffsetDateTime.parse(time).toInstant());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 
     /** Reads an earlier revision; empty if this version of stretchc finds errors in it. */

@@ -58,7 +58,7 @@ final class StatusAndPlanTest {
         assertThat(plans).isGreaterThan(10);
     }
 
-    /** Runs a command line that names a plan, and returns whether it makes one. */
+    /** Runs a command line that names a plan, and returns whether it makes one with steps. */
     private boolean made(Path snapshot, String command) throws IOException {
         Path plan = home.resolve("plan.yaml");
         Files.deleteIfExists(plan);
@@ -67,7 +67,7 @@ final class StatusAndPlanTest {
                 command.replace("plan.yaml", plan.toString())
                         .substring("stretchc ".length())
                         .split(" ", -1));
-        return Files.exists(plan);
+        return Files.exists(plan) && !Files.readString(plan).endsWith("steps: []\n");
     }
 
     private static String run(Path snapshot, String... words) {
