@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.api.StreamConfiguration;
+import io.stretchc.nats.ClusterLock;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.real.JobShell.Result;
 import io.stretchc.real.Pipeline.Run;
@@ -146,8 +147,19 @@ final class PipelineIT {
 
         run.inputs().clear();
         pipeline.secrets.putAll(PASSWORDS);
+        aLockThatCannotBeCheckedRefusesTheApply(run);
         assertApplied(run);
         assertThat(orders().getReplicas()).isEqualTo(3);
+    }
+
+    /** A subscriber that never responds stands for a suspended run. */
+    private void aLockThatCannotBeCheckedRefusesTheApply(Run run) throws Exception {
+        try (var suspended = Client.connect(
+                RealCluster.client(AMS_URLS).userInfo("admin", "admin-secret").build())) {
+            suspended.connection().subscribe(ClusterLock.subject("PAY"));
+
+            assertThat(assertRefused(pipeline.job("apply", run))).contains("lock cannot be checked");
+        }
     }
 
     private void aMergeWithoutChangesGivesAnEmptyPlan() throws Exception {

@@ -1,0 +1,138 @@
+package io.stretchc.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.cluster.codec.SnapshotCodec;
+import io.stretchc.cluster.status.World;
+import io.stretchc.compiler.compile.ConfigDigest;
+import io.stretchc.compiler.resolve.ServerModel;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code plan} checks {@code --from} against the digests that servers report, and writes a plan without changes too. */
+class PlanBaselineTest {
+    private static final String VERSION = "2.12.15";
+    private static final String BEFORE = Topologies.STRETCH
+            .replaceAll("server_version: \"?[\\d.]+\"?", "server_version: " + VERSION)
+            .replaceAll("password: \\{ env: \\w+ }", "password: { bcrypt: \"\\$2a\\$11\\$" + "a".repeat(53) + "\" }");
+    private static final String AFTER =
+            BEFORE.replace("user: app,", "user: app, permissions: { publish: { deny: [secret] } },");
+
+    @TempDir
+    private Path work = Path.of("");
+
+    private String before = "";
+    private String after = "";
+
+    @BeforeEach
+    void writeTopologies() throws IOException {
+        assertThat(AFTER).isNotEqualTo(BEFORE);
+        before = compile("before", BEFORE);
+        after = compile("after", AFTER);
+    }
+
+    @Test
+    void aConfirmedBaselineLetsServersReload() throws IOException {
+        Invocation plan = plan(running("before"), "--from", before);
+
+        assertThat(plan.out()).contains("configure-us_1", "restart: []");
+        assertThat(plan.err()).doesNotContain("Not checked", "do not run");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"after.yaml", "after/STRETCH"})
+    void aContradictedBaselineGivesThePlanFromTheLiveState(String from) throws IOException {
+        Invocation plan = plan(running("before"), "--from", work.resolve(from).toString(), "--detailed-exitcode");
+
+        assertThat(plan.exit()).as(plan.toString()).isEqualTo(3);
+        assertThat(plan.out()).contains("configure-us_1", "reload: []");
+        assertThat(plan.err()).contains("do not run");
+    }
+
+    @Test
+    void serversThatRunTheTargetAlreadyAreLeftAlone() throws IOException {
+        Invocation plan = plan(running("after"), "--from", before, "--detailed-exitcode");
+
+        assertThat(plan.exit()).as(plan.toString()).isZero();
+        assertThat(plan.err()).doesNotContain("Not checked");
+    }
+
+    @Test
+    void withoutDigestsThePlanSaysWhatWasNotChecked() throws IOException {
+        World cluster = running("before");
+        servers().forEach(server -> cluster.server(server).digest = null);
+
+        Invocation plan = plan(cluster, "--from", after);
+
+        assertThat(plan.err()).contains("Not checked on `us_1`").doesNotContain("is what the topology declares");
+    }
+
+    @Test
+    void anImpossibleChangeIsRefusedAlthoughALeaderCouldMove() throws IOException {
+        World cluster = running("after");
+        cluster.stream("foo").storage = "memory";
+        cluster.stream("foo").leader = "emea_1";
+
+        assertThat(plan(cluster).exit()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text", "markdown", "json", "html", "shell"})
+    void anEmptyPlanCanBeShownAndApplied(String format) throws IOException {
+        String file = work.resolve("plan.yaml").toString();
+        assertThat(plan(running("after"), "-o", file).exit()).isZero();
+
+        Invocation shown = Invocation.of("show", file, "--format", format);
+
+        assertThat(shown.exit()).as(shown.toString()).isZero();
+        assertThat(shown.out()).isNotBlank().doesNotContain("configure-");
+        assertThat(Invocation.of("apply", file).exit()).isZero();
+        assertThat(Invocation.of("apply", file, "--approve", "0123456789ab").exit())
+                .isEqualTo(4);
+    }
+
+    private String compile(String name, String topology) throws IOException {
+        String file = Files.writeString(work.resolve(name + ".yaml"), topology).toString();
+        Invocation compiled =
+                Invocation.of("compile", file, "--out", work.resolve(name).toString());
+        assertThat(compiled.exit()).as(compiled.toString()).isZero();
+        return file;
+    }
+
+    /** A healthy cluster whose servers report the digests of these compiled files. */
+    private World running(String name) throws IOException {
+        World cluster = World.healthy();
+        Path compiled = work.resolve(name + "/STRETCH");
+        for (String server : servers().toList()) {
+            cluster.server(server).version = VERSION;
+            cluster.server(server).digest = ConfigDigest.of(
+                            Files.readString(compiled.resolve("servers/" + server + ".conf")),
+                            Files.readString(compiled.resolve("accounts.conf")))
+                    .orElseThrow();
+        }
+        return cluster;
+    }
+
+    private static Stream<String> servers() {
+        return ServerModel.names(World.TOPOLOGY.backbone().servers()).stream().map(Object::toString);
+    }
+
+    private Invocation plan(World cluster, String... options) throws IOException {
+        Path snapshot = work.resolve("snapshot.json");
+        try (OutputStream file = Files.newOutputStream(snapshot)) {
+            new SnapshotCodec().write(cluster.look(), file);
+        }
+        return Invocation.of(
+                Stream.concat(Stream.of("plan", after, "--snapshot", snapshot.toString()), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+}
