@@ -27,20 +27,26 @@ final class UndeclaredStandbysIT {
                   - { name: b1, ports: { client: 27753, cluster: 27763 } }
                   - { name: b2, ports: { client: 27754, cluster: 27764 } }
             accounts:
-              - { name: SYS, system: true, users: [{ user: sys, password: { env: PW }, context: { name: sys } }] }
+              - name: SYS
+                system: true
+                users:
+                  - user: sys
+                    # of "stretch"; servers that apply starts do not have the variables of this test
+                    password: { bcrypt: "$2a$04$YKk85I5oo/jsVK6ieacyEumh39Afq0Cs5wx6J3YFkg0WHb52kUUVW" }
+                    context: { name: sys, password_env: PW }
             lifecycle: { kind: process }
             """;
 
     @Test
     void applyWritesAndStartsTheArbiterThatPlanDerived(@TempDir Path home) throws Exception {
         Map<String, String> environment = new TreeMap<>(System.getenv());
-        environment.put("PW", "not-a-secret");
+        environment.put("PW", "stretch");
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
         Path out = Compiled.text("t.yaml", TOPOLOGY.formatted(home), home);
         String topology = home.resolve("t.yaml").toString();
         Path plan = home.resolve("plan.yaml");
         var login = RealCluster.client("nats://127.0.0.1:27753")
-                .userInfo("sys", "not-a-secret")
+                .userInfo("sys", "stretch")
                 .build();
         try (var cluster = RealCluster.boot(Binaries.of("2.10.27"), out.resolve("C"), home, environment);
                 var view = SystemView.connect(login)) {
@@ -68,7 +74,8 @@ final class UndeclaredStandbysIT {
                     out.toString());
 
             assertThat(applied.code()).as(applied.toString()).isZero();
-            assertThat(out.resolve("C/arbiters/b3.conf")).exists();
+            assertThat(Files.getPosixFilePermissions(out.resolve("C/arbiters/b3.conf")))
+                    .isEqualTo(Files.getPosixFilePermissions(out.resolve("C/servers/b1.conf")));
             cluster.awaitMetaGroup(view, List.of("b1", "b2"));
         } finally {
             ProcessHandle.allProcesses()

@@ -43,6 +43,10 @@ final class PlannedStandbys {
             try {
                 if (!Files.isRegularFile(path) || !Files.readString(path).equals(file.text())) {
                     Files.createDirectories(Objects.requireNonNull(path.getParent()));
+                    if (Files.notExists(path)) {
+                        Files.createFile(
+                                path); // with the usual mode, which is kept: the server may run as another user
+                    }
                     AtomicFile.write(path, file.text());
                     console.say("Wrote " + path + " for a standby server that the topology does not declare.");
                 }
