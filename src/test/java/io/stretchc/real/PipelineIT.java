@@ -133,7 +133,20 @@ final class PipelineIT {
                 RealCluster.client(AMS_URLS).userInfo("admin", "admin-secret").build());
         app = Client.connect(
                 RealCluster.client(AMS_URLS).userInfo("app", "app-secret").build());
+        restartServersLeftOut(compiled);
         awaitHealthy();
+    }
+
+    /** On a busy machine, a meta group of 2.10.27 can form without one of its servers, which joins when it restarts. */
+    private void restartServersLeftOut(Path compiled) throws Exception {
+        List<String> members = SystemView.members(await().until(system::metaLeaders, leaders -> leaders.size() == 1)
+                .get(0));
+        for (String server : SERVERS) {
+            if (!members.contains(server)) {
+                hosts.kill(server);
+                hosts.start(server, compiled);
+            }
+        }
     }
 
     private void firstCommitListsAndChecksCredentials() throws Exception {
