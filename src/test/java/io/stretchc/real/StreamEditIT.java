@@ -171,6 +171,26 @@ final class StreamEditIT {
     }
 
     @Test
+    void whatThePreviousTopologyDeclaredIsResetAndTheRestIsKept() throws IOException {
+        create("""
+                {"name":"DROPPED","compression":"s2","allow_direct":true,"metadata":{"owner":"shop","foreign":"kept"},
+                 "sources":[{"name":"ORIGIN","filter_subject":"ORIGIN.eu"},{"name":"SECOND"}]}""");
+        String before = topology("""
+                { name: DROPPED, account: APP, compression: s2, metadata: { owner: shop },
+                    sources: [{ name: ORIGIN, filter_subject: ORIGIN.eu }, { name: SECOND }] }""");
+        String after = topology("{ name: DROPPED, account: APP, sources: [{ name: ORIGIN }] }");
+        String plan = newFile();
+
+        await().untilAsserted(() -> assertSucceeds(stretchc("plan", "--from", before, after, "-o", plan)));
+        assertSucceeds(apply(plan));
+
+        assertThat(config("DROPPED").toString())
+                .contains("\"compression\":\"none\"", "\"sources\":[{\"name\":\"ORIGIN\"}]")
+                .contains("\"allow_direct\":true", "\"foreign\":\"kept\"")
+                .doesNotContain("owner");
+    }
+
+    @Test
     void anImpossibleChangeIsRefusedAndDriftDoesNotRecommendIt() throws IOException {
         create("{\"name\":\"QUEUE\",\"retention\":\"workqueue\"}");
         String topology = topology("{ name: QUEUE, account: APP, retention: limits }");
