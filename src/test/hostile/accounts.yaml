@@ -2,6 +2,7 @@
 format: 1
 cluster:
   name: BACKBONE
+  fencing: true
   domain: hub
   server_version: "2.14.5"
   unique_tag: "unique:"
@@ -130,6 +131,14 @@ streams:
     account: ORDERS
     replicas: 3
     mirror: &origin { name: FAR, start_seq: 7, start_time: "2026-01-01T00:00:00Z", filter_subject: "far.>", domain: outback }
+  - name: TRANSFORMED
+    account: ORDERS
+    replicas: 3
+    mirror: &foreign
+      name: FOREIGN
+      subject_transforms: [{ src: "foreign.>", dest: "local.>" }]
+      external: { api: JS.foreign.API, deliver: deliver.foreign }
+  - { name: GATHERED, account: ORDERS, replicas: 3, sources: [*foreign] }
   - { kv: SETTINGS, account: ORDERS, history: 5, ttl: 24h, replicas: 3 }
   - { object: FILES, account: ORDERS, replicas: 3 }
   - name: SOURCED
@@ -170,6 +179,7 @@ lifecycle:
   copy: [copy-store, "nats@x"]
   reload: [reload-nats, "nats@x"]
   revert: [reload-nats, "nats@x"]
+  set_aside: [move-store, "nats@x"]
   deploy: [deploy-nats, "nats@x"]
   install: [install-nats, "nats@x"]
 accept:

@@ -49,7 +49,7 @@ final class LookOptions extends Options {
         return snapshot.get() == null ? live.look() : SnapshotFile.read(snapshot.get(), console);
     }
 
-    /** The same with every partition of a live cluster, for commands that report a split-brain instead of refusing. */
+    /** Observes every partition of a live cluster, for commands that report a split-brain instead of refusing. */
     Survey survey(Console console, LiveTopology topology, LiveSource live) throws QueryFault, LoginFault {
         return live() ? live.survey() : Survey.of(topology.topology(), look(console, live));
     }

@@ -77,7 +77,7 @@ public record LiveTopology(
         return new LiveTopology(Generations.of(topology, seen).topology(), declared, hash, findings, lab);
     }
 
-    /** The same topology with further standby servers. */
+    /** Returns this topology with further standby servers. */
     public LiveTopology withStandbys(List<ServerModel> standbys) {
         return new LiveTopology(topology.withStandbys(standbys), declared, hash, findings, lab);
     }

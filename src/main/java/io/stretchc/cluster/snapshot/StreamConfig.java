@@ -66,7 +66,7 @@ public record StreamConfig(
         return json.contains("\"sources\"") ? new StreamSettings(json).sourceNames() : List.of();
     }
 
-    /** The same configuration without the values that look like secrets. */
+    /** Returns this configuration without the values that look like secrets. */
     public StreamConfig redacted() {
         return new StreamConfig(
                 replicas, placementCluster, placementTags, subjects, storage, retention, JsonRedaction.redact(json));

@@ -37,7 +37,7 @@ public record StreamState(
         consumers = InOrder.of(consumers, CONSUMERS);
     }
 
-    /** The same stream without the values that look like secrets in its configuration and in those of its consumers. */
+    /** Returns this stream without the values that look like secrets in its and its consumers' configurations. */
     public StreamState redacted() {
         List<ConsumerState> redactedConsumers =
                 consumers.stream().map(ConsumerState::redacted).toList();

@@ -49,7 +49,7 @@ public final class StatusReader {
         return read(topology, Survey.of(topology, snapshot), since, ending, due);
     }
 
-    /** The same for a cluster that may have several partitions. In a split-brain, the only next step is to end it. */
+    /** Reads the status of a cluster that may be partitioned. In a split-brain, the only next step is to end it. */
     public static ClusterStatus read(
             ResolvedTopology topology,
             Survey survey,

@@ -23,7 +23,7 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
         return new ResolvedTopology(source.withStreams(streams), backbone, leafClusters, doubts);
     }
 
-    /** The same topology with further standby servers. One that it has already, by name and role, is not added again. */
+    /** Returns this topology with further standby servers, except those that it has already by name and role. */
     public ResolvedTopology withStandbys(List<ServerModel> standbys) {
         var reserves = new ArrayList<>(backbone.reserves());
         for (ServerModel standby : standbys) {

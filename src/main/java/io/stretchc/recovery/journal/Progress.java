@@ -103,7 +103,7 @@ public final class Progress {
         return Optional.ofNullable(attested.get(site));
     }
 
-    /** The steps that were not carried out although the plan went on, in the order of the journal. */
+    /** The steps that were skipped while the plan continued, in the order of the journal. */
     public List<StepId> skipped() {
         return List.copyOf(skipped);
     }

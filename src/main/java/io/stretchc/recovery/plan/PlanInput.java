@@ -43,7 +43,7 @@ public record PlanInput(
         return new PlanInput(other, source, snapshot, fingerprint, technique, backups, unused);
     }
 
-    /** The same input for a plan about these servers or sites; the topology need not have them, nor the standby servers for their loss. */
+    /** Returns the input for a plan about these servers or sites, which the topology need not declare, with their standbys. */
     public PlanInput about(@Nullable SiteName together) {
         if (together == null) {
             return this;

@@ -11,7 +11,6 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSpec;
-import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.steps.Action;
@@ -21,7 +20,6 @@ import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.ServerCondition.Answering;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.release.KnownReleases;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -276,11 +274,6 @@ abstract class Transition {
         warnOf("""
                 The servers run %s; the plan is for the oldest. Plans for mixed releases were not
                 tested.""", facts.census.mixedVersions() ? facts.census.versions() : List.of());
-        for (ServerVersion version : facts.census.versions()) {
-            KnownReleases.standsFor(version).ifPresent(like -> warn("""
-                                    nats-server %s is not known yet; the plan treats it as %s, the newest known release
-                                    before it. Rehearse the recovery on %s before you rely on it.""", version, like, version));
-        }
         List<ServerName> foreign = Lists.without(
                 facts.aboutSite() && facts.sharesMetaGroup() ? facts.serversOfSite() : List.of(),
                 facts.topology.sites().stream()

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ExtraNumberTest {
     @ParameterizedTest
-    @ValueSource(strings = {"1e3", "1E3", "1.5e3", "-2e-1", "9223372036854775808", "-9223372036854775809"})
+    @ValueSource(strings = {"1e30", "1.5e-3", "-2e-1", "9223372036854775808", "-9223372036854775809"})
     void aNumberThatTheServerReadsDifferentlyIsRefused(String number) {
         assertThat(Topologies.codes(with(number))).contains(Code.TP109);
     }
@@ -21,9 +21,15 @@ class ExtraNumberTest {
         assertThat(Topologies.codes(with(number))).doesNotContain(Code.TP109);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1e3", "1E3", "1.5e3", "3.0"})
+    void aWholeNumberMayHaveAnExponentOrDecimalPoint(String number) {
+        assertThat(Topologies.codes(with(number))).doesNotContain(Code.TP109);
+    }
+
     @Test
     void numbersInsideListsAndBlocksAreLookedAtToo() {
-        assertThat(Topologies.check(with("{ a: [1, { b: 1e3 }] }"), Code.TP109))
+        assertThat(Topologies.check(with("{ a: [1, { b: 1e-3 }] }"), Code.TP109))
                 .singleElement()
                 .satisfies(d -> assertThat(d.fix()).contains("digits"));
     }

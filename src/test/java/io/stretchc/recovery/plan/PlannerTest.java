@@ -272,16 +272,17 @@ class PlannerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2.16.0, 2.15.3", "2.15.4, 2.15.3", "2.12.16, 2.12.15", "2.10.30, 2.10.29"})
+    @CsvSource({"2.16.0, 2.15.4", "2.15.5, 2.15.4", "2.12.16, 2.12.15", "2.10.30, 2.10.29"})
     void onANewerReleaseThePlanIsThatOfTheNewestKnownOneAndSaysSo(String newer, String known) {
         Plan plan = LostSite.recover(newer);
 
         assertThat(LostSite.ids(plan)).isEqualTo(LostSite.ids(LostSite.recover(known)));
         assertThat(plan.warnings())
-                .contains("nats-server " + newer + " is not known yet; the plan treats it as " + known
-                        + ", the newest known release before it. Rehearse the recovery on " + newer
-                        + " before you rely on it.");
-        assertThat(LostSite.recover(known).warnings()).noneMatch(w -> w.contains("not known yet"));
+                .filteredOn(warning -> warning.contains(newer))
+                .singleElement()
+                .asString()
+                .contains("is unknown", "behaves like " + known);
+        assertThat(LostSite.recover(known).warnings()).noneMatch(w -> w.contains("is unknown"));
     }
 
     @Test

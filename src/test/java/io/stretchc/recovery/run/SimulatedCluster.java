@@ -796,7 +796,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         public Reply ask(String subject, String payload, Duration deadline) {
             if (subject.startsWith(INFO)) { // changes nothing
                 return world.streams().containsKey(new StreamId(account, subject.substring(INFO.length())))
-                        ? new Reply.Answer("{\"config\":{}}")
+                        ? new Reply.Answer("{\"config\":{\"name\":\"" + subject.substring(INFO.length()) + "\"}}")
                         : missing();
             }
             String what = subject + (payload.isEmpty() ? "" : " " + brief(payload));
