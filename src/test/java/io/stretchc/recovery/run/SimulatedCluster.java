@@ -135,6 +135,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     private final Set<ServerName> emptied = new HashSet<>();
     private final Map<StreamId, Long> made = new TreeMap<>();
     private final Map<StreamId, String> mirrors = new TreeMap<>();
+    private final Map<StreamId, String> edited = new TreeMap<>();
     private final Map<ServerName, List<String>> written = new TreeMap<>();
     private long nanos;
     private long rescued;
@@ -542,26 +543,24 @@ public final class SimulatedCluster implements Cluster, Clock {
         ClusterSnapshot s = nanos < KNOWN_DEAD.toNanos() ? snapshot : AfterRecovery.later(snapshot);
         List<StreamState> listed = s.streams().stream()
                 .filter(st -> nanos >= made.getOrDefault(new StreamId(st.account(), st.name()), 0L))
-                .map(this::mirrored)
+                .map(this::withSettings)
                 .toList();
         return new ClusterSnapshot(s.cluster(), s.domain(), s.servers(), s.meta(), listed, s.gaps());
     }
 
-    /** The stream with the mirror that it was created with, which a world does not have. */
-    private StreamState mirrored(StreamState s) {
-        String origin = mirrors.get(new StreamId(s.account(), s.name()));
-        if (origin == null) {
+    /** The stream with its mirror and its edited settings, which a world does not have. */
+    private StreamState withSettings(StreamState s) {
+        var id = new StreamId(s.account(), s.name());
+        String origin = mirrors.get(id);
+        String json = origin == null
+                ? edited.get(id)
+                : "{\"mirror\":{\"name\":\"" + origin + "\"},\"name\":\"" + s.name() + "\"}";
+        if (json == null) {
             return s;
         }
         StreamConfig c = s.config();
         var config = new StreamConfig(
-                c.replicas(),
-                c.placementCluster(),
-                c.placementTags(),
-                c.subjects(),
-                c.storage(),
-                c.retention(),
-                "{\"mirror\":{\"name\":\"" + origin + "\"},\"name\":\"" + s.name() + "\"}");
+                c.replicas(), c.placementCluster(), c.placementTags(), c.subjects(), c.storage(), c.retention(), json);
         return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.now());
     }
 
@@ -826,6 +825,9 @@ public final class SimulatedCluster implements Cluster, Clock {
                         next(json, world.meta().leader(), world.meta().informed()))));
             }
             StreamGroup there = world.streams().get(stream);
+            if (subject.startsWith("$JS.API.STREAM.UPDATE.") && json.has(EDITED)) {
+                edited.put(stream, json.toString());
+            }
             return switch (subject.substring(0, last)) {
                 case "$JS.API.STREAM.UPDATE" ->
                     reply(happen(
