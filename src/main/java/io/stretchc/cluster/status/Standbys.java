@@ -2,6 +2,7 @@ package io.stretchc.cluster.status;
 
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ReserveFactory;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -45,7 +46,7 @@ record Standbys(ClusterModel cluster) {
     }
 
     private boolean isDerivedStandIn(ServerModel original, List<String> tags) {
-        String unique = cluster.uniqueTag().prefix() + original.name();
-        return Tag.same(tags, List.of(unique, Tag.NO_STREAMS)) && !Tag.same(tags, original.tags());
+        return tags.contains(Tag.NO_STREAMS)
+                && Tag.sameOpen(tags, ReserveFactory.standInTags(cluster, original.name()));
     }
 }

@@ -67,7 +67,7 @@ public final class ReserveFactory {
                 .map(name -> declared(Role.STAND_IN).stream()
                         .filter(s -> s.name().equals(name))
                         .findFirst()
-                        .orElseGet(() -> made(pattern(), name, Role.STAND_IN, standInTags(name))))
+                        .orElseGet(() -> made(pattern(), name, Role.STAND_IN, standInTags(cluster, name))))
                 .toList();
     }
 
@@ -111,12 +111,13 @@ public final class ReserveFactory {
     }
 
     /** Only tags tell a running stand-in from the drained server of the same name, so they must differ. */
-    private List<String> standInTags(ServerName name) {
-        List<String> tags = List.of(unique(name));
+    public static List<String> standInTags(ClusterModel cluster, ServerName name) {
+        String unique = cluster.uniqueTag().prefix() + name;
+        List<String> tags = List.of(unique);
         boolean ambiguous = cluster.server(name)
                 .filter(original -> Tag.sameOpen(original.tags(), tags))
                 .isPresent();
-        return ambiguous ? List.of(unique(name), "stand-in") : tags;
+        return ambiguous ? List.of(unique, "stand-in") : tags;
     }
 
     /** Tags that no placement asks for: those of a declared arbiter, or values that no server has. */
