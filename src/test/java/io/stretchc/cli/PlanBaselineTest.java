@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,9 +81,23 @@ class PlanBaselineTest {
     void anImpossibleChangeIsRefusedAlthoughALeaderCouldMove() throws IOException {
         World cluster = running("after");
         cluster.stream("foo").storage = "memory";
-        cluster.stream("foo").leader = "emea_1";
+        cluster.stream("foo").leader = "us_1";
 
         assertThat(plan(cluster).exit()).isEqualTo(4);
+    }
+
+    @Test
+    void aPlacementWithoutEnoughServersIsRefusedAlthoughALeaderCouldMove() throws IOException {
+        World cluster = running("after");
+        cluster.stream("foo").leader = "us_1";
+        assertThat(plan(cluster).out()).contains("lead-APP-foo");
+        cluster.with("undeclared", new World.Stream("emea_2", "emea_3", "us_3")).stream("undeclared").placement =
+                List.of("ha:2");
+        Files.writeString(Path.of(after), AFTER.replace("monitor: 8222 }, tags: [\"ha:2\"]", "monitor: 8222 }"));
+
+        Invocation plan = plan(cluster, "--from", before);
+
+        assertThat(plan.exit()).as(plan.toString()).isEqualTo(4);
     }
 
     @ParameterizedTest

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -257,11 +258,13 @@ public final class DuePlan {
         if (result instanceof PlanResult.Planned planned) {
             return new Due.Made(why + steps(planned.plan()) + ".", planned.plan());
         }
-        if (result instanceof PlanResult.Refused refused
-                && refused.reasons().stream().anyMatch(r -> r.reason() == Reason.CHANGE)) {
-            return result; // a plan that only moves leaders would hide that the declared change is impossible
+        if (isRefusedFor(result, Set.of(Reason.CHANGE))) {
+            return result; // no other plan makes that change possible
         }
-        Due other = of("The cluster is not what the topology declares.", new Scenario.Purge(), new Scenario.Home());
+        String differs = "The cluster is not what the topology declares.";
+        Due other = isRefusedFor(result, Set.of(Reason.NOWHERE_TO_GO, Reason.NO_ROOM, Reason.VERSIONS))
+                ? of(differs, new Scenario.Purge()) // a plan that only moves leaders would hide the refusal
+                : of(differs, new Scenario.Purge(), new Scenario.Home());
         if (other instanceof Due.Made) {
             return other;
         }
@@ -270,6 +273,11 @@ public final class DuePlan {
             return of("Not all servers run nats-server " + release.get() + ".", new Upgrade(release.get(), false));
         }
         return result;
+    }
+
+    private static boolean isRefusedFor(PlanResult result, Set<Reason> reasons) {
+        return result instanceof PlanResult.Refused refused
+                && refused.reasons().stream().map(Refusal::reason).anyMatch(reasons::contains);
     }
 
     /** The steps that change something, by their names. */
