@@ -2,7 +2,6 @@ package io.stretchc.application.apply;
 
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import io.stretchc.application.imported.RunningSettings;
 import io.stretchc.application.lab.LabChange;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -143,20 +142,20 @@ public final class ApplyRun {
         boolean resumesFromJournal = touched(progress);
         var staleness = new StalePlanCheck(comparison, plan, source, topology, backups, seen);
         ChangedValues.check(plan, progress, seen);
-        staleness.checkConfigurations(progress);
         if (!resumesFromJournal) {
             reconstructed = reconstructProgress(topology, seen);
-            if (reconstructed.isEmpty()) {
-                Optional<String> nothingLeft = staleness.checkNewRun();
-                if (nothingLeft.isPresent()) {
-                    console.say("Nothing to do: " + nothingLeft.get());
-                    return ExitCode.OK;
-                }
-            } else {
-                staleness.checkResumedRun();
-                reconstructed.forEach(progress::add);
-                console.say("The cluster shows that this plan was begun, and there is no journal of that run. Resuming"
-                        + " from the observed state.");
+        }
+        staleness.checkConfigurations(progress, Progress.of(reconstructed));
+        if (!reconstructed.isEmpty()) {
+            staleness.checkResumedRun();
+            reconstructed.forEach(progress::add);
+            console.say("The cluster shows that this plan was begun, and there is no journal of that run. Resuming"
+                    + " from the observed state.");
+        } else if (!resumesFromJournal) {
+            Optional<String> nothingLeft = staleness.checkNewRun();
+            if (nothingLeft.isPresent()) {
+                console.say("Nothing to do: " + nothingLeft.get());
+                return ExitCode.OK;
             }
         }
         reach(cluster, accounts, seen);
@@ -172,7 +171,12 @@ public final class ApplyRun {
         stillLost(lost, seen);
         source.keep();
         if (options.backupTo() != null && !resumesFromJournal) {
-            new BackupBeforeApply(console, options.connection(), topology.topology()).take(options.backupTo(), seen);
+            var backup = new BackupBeforeApply(console, options.connection(), topology.topology());
+            if (touched(progress)) {
+                backup.takeUnlessPresent(options.backupTo(), seen);
+            } else {
+                backup.take(options.backupTo(), seen);
+            }
         }
         if (topology.lab().isEmpty() || (!plan.scenario().changesTopology() && knows(topology))) {
             return next(source, carryOut(topology, journal, cluster, driver, consent));
@@ -203,8 +207,7 @@ public final class ApplyRun {
     }
 
     private PlannedEnd endCheck(LiveTopology topology) {
-        return new PlannedEnd(
-                topology.topology(), plan, (server, now) -> RunningSettings.unlike(topology, now, server, console));
+        return new PlannedEnd(topology.topology(), plan, new CompiledComparison(topology, console));
     }
 
     /** Returns whether the lab has every server of the topology; it lacks some after a new generation was declared. */

@@ -10,10 +10,13 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.diag.Quote;
 import io.stretchc.nats.LoginFault;
+import io.stretchc.platform.system.Directories;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.render.BackupView;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -38,6 +41,21 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
         }
         console.err().print(result.text());
         requireStreamsWithLeader(result, seen, directory);
+    }
+
+    /**
+     * Backs up for a plan that resumes without its journal. A new backup would replace the earlier one, which may be the only
+     * copy of messages that the plan has deleted since.
+     */
+    void takeUnlessPresent(String directory, ClusterSnapshot seen) throws ApplyFailure, QueryFault {
+        if (Directories.list(Path.of(directory)).isEmpty()) {
+            console.say("There is no backup from before this plan began, so the streams are saved as they are now.");
+            take(directory, seen);
+        } else {
+            console.say(Quote.text("""
+                    No new backup is taken: `%s` may hold the only one from before this plan began. To check it:
+                    stretchc restore-stream %s --check""", directory, ShownWord.of(directory)));
+        }
     }
 
     static void requireStreamsWithLeader(BackupView result, ClusterSnapshot seen, String directory)

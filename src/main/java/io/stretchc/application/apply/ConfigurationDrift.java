@@ -3,10 +3,8 @@ package io.stretchc.application.apply;
 import static io.stretchc.recovery.plan.ObservedConfiguration.shown;
 
 import io.stretchc.change.diff.LiveMatch;
-import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ObservedConfiguration;
@@ -15,40 +13,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds servers whose configuration somebody changed after the plan was created, so that applying it would overwrite
  * that change. A server may run the configuration that the plan saw, or the one that the plan gives it.
+ *
+ * @param matches how each running server matches the topology of the plan
+ * @param configuredEarlier the servers that a run without a journal has evidently configured
  */
-final class ConfigurationDrift {
-    private ConfigurationDrift() {}
-
+record ConfigurationDrift(ClusterSnapshot seen, Map<ServerName, LiveMatch> matches, Set<ServerName> configuredEarlier) {
     /** Describes each changed value; empty if there is none. */
-    static List<String> find(
-            List<ObservedConfiguration> planned,
-            TopologyComparison tools,
-            ClusterSnapshot seen,
-            ResolvedTopology target) {
-        if (planned.isEmpty()) {
-            return List.of();
-        }
-        Map<ServerName, LiveMatch> matches = LiveMatch.of(tools, seen, target);
+    List<String> find(List<ObservedConfiguration> planned) {
         var found = new ArrayList<String>();
         for (ObservedConfiguration before : planned) {
             LiveMatch now = matches.get(before.server());
-            if (now != null && !runsTarget(now)) {
+            if (now != null && !runsTarget(before.server(), now)) {
                 List<String> values = changedValues(before, now);
                 found.addAll(
-                        values.isEmpty() ? changedDigest(before, seen).stream().toList() : values);
+                        values.isEmpty() ? changedDigest(before, now).stream().toList() : values);
             }
         }
         return found;
     }
 
     /** A plan lets a server keep tags that streams still need, so tags alone are no difference. */
-    private static boolean runsTarget(LiveMatch match) {
-        return !match.differsOnlyByDigest()
+    private boolean runsTarget(ServerName server, LiveMatch match) {
+        boolean looksLikeTarget = !match.differsOnlyByDigest()
                 && match.reportedDifferences().stream().allMatch(ConfigurationDrift::isTags);
+        return match.verdict() == LiveMatch.Verdict.CONFIRMED
+                || (looksLikeTarget && configuredEarlier.contains(server));
     }
 
     private static boolean isTags(SettingChange change) {
@@ -75,12 +69,14 @@ final class ConfigurationDrift {
                 .orElse(current.after());
     }
 
-    private static Optional<String> changedDigest(ObservedConfiguration before, ClusterSnapshot seen) {
+    private Optional<String> changedDigest(ObservedConfiguration before, LiveMatch now) {
+        String cause = now.verdict() == LiveMatch.Verdict.UNCONFIRMED
+                ? "; comparing it with the plan's needs every variable of the configuration"
+                : ", so a setting that it does not report has changed, such as a user or a permission";
         return seen.server(before.server())
                 .map(server -> server.now().configDigest())
                 .filter(digest -> !before.digest().isEmpty() && !digest.equals(before.digest()))
-                .map(digest -> Quote.text("""
-                        server `%s` has loaded a configuration with another digest, so a setting that it does not report
-                        has changed, such as a user or a permission""", before.server()));
+                .map(digest -> "server " + Quote.of(before.server()) + " has loaded a configuration with another digest"
+                        + cause);
     }
 }

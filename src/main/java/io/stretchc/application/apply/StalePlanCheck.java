@@ -4,6 +4,7 @@ import static io.stretchc.recovery.steps.Trait.CONFIGURES;
 import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
 
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -19,7 +20,11 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Staleness;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Refuses a plan that no longer fits the cluster, before {@code apply} changes anything. */
 record StalePlanCheck(
@@ -31,18 +36,31 @@ record StalePlanCheck(
         ClusterSnapshot seen) {
     private static final int MAX_LISTED_CHANGES = 8;
 
-    /** Refuses to replace a server configuration that somebody changed after the plan was created. */
-    void checkConfigurations(Progress progress) throws ApplyFailure {
-        List<ServerName> pending = plan.steps().stream()
+    /**
+     * Refuses to replace a server configuration that somebody changed after the plan was created.
+     *
+     * @param journal the progress that the journal records
+     * @param observed the progress of a run whose journal is missing
+     */
+    void checkConfigurations(Progress journal, Progress observed) throws ApplyFailure {
+        Set<ServerName> configured = configuredServers(journal);
+        List<ObservedConfiguration> pending = plan.scenario().observed().stream()
+                .filter(configuration -> !configured.contains(configuration.server()))
+                .toList();
+        if (!pending.isEmpty()) {
+            Map<ServerName, LiveMatch> matches =
+                    LiveMatch.of(comparison, seen, topology.adopting(seen).topology());
+            refuseIfChanged(new ConfigurationDrift(seen, matches, configuredServers(observed)).find(pending));
+        }
+    }
+
+    /** The servers that were given their new configuration, or were about to get it. */
+    private Set<ServerName> configuredServers(Progress progress) {
+        return plan.steps().stream()
                 .filter(step ->
-                        step.action().is(CONFIGURES) && !progress.called(step.id()) && !progress.done(step.id()))
-                .map(step -> step.action().server())
-                .toList();
-        List<ObservedConfiguration> expected = plan.scenario().observed().stream()
-                .filter(configuration -> pending.contains(configuration.server()))
-                .toList();
-        refuseIfChanged(ConfigurationDrift.find(
-                expected, comparison, seen, topology.adopting(seen).topology()));
+                        step.action().is(CONFIGURES) && (progress.called(step.id()) || progress.done(step.id())))
+                .flatMap(step -> Stream.ofNullable(step.action().server()))
+                .collect(Collectors.toSet());
     }
 
     /**

@@ -21,4 +21,12 @@ public interface EndCheck {
     default Optional<String> unlike(ServerName server, ClusterSnapshot now) {
         return Optional.empty();
     }
+
+    /**
+     * Returns whether a server provably runs the configuration that the topology has for it. An implementation that does
+     * not compare configurations accepts the conditions of the plan as proof.
+     */
+    default boolean confirms(ServerName server, ClusterSnapshot now) {
+        return true;
+    }
 }

@@ -7,6 +7,9 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.ServerCondition.Reconfigured;
+import io.stretchc.recovery.steps.ServerCondition.Restarted;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,25 @@ final class GivenConfiguration {
             first = first == null ? last : first;
         }
         return first != null && last != null && last.same(first) && last.unlike.isPresent();
+    }
+
+    /**
+     * The further postcondition of a restart that no run has made yet: the server starts once more. It may
+     * have restarted since the plan for another reason, and only a digest could prove that it got the new configuration.
+     */
+    Optional<Condition> restartProof(ClusterSnapshot seen) {
+        if (name == null || action.restarts() == null || run.setup.judge().confirms(name, seen)) {
+            return Optional.empty();
+        }
+        ServerState server = seen.server(name).orElse(null);
+        if (server == null) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                server.jetstream() == ServerState.JetStream.ENABLED
+                        ? new Restarted(name, server.now().id())
+                        : new Reconfigured(
+                                name, Objects.requireNonNullElse(server.now().configured(), "")));
     }
 
     /** Says that the server has read its former configuration again; empty if it has not, or if that is not known. */

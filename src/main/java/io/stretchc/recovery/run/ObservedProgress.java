@@ -37,12 +37,16 @@ import java.util.stream.Stream;
  */
 public final class ObservedProgress {
     private static final String DETAIL = "observed in the cluster; the journal of that run is missing";
+    private static final String UNCONFIRMED =
+            "the server has restarted, but its configuration cannot be confirmed; it restarts again";
 
     private final ClusterSnapshot seen;
     private final List<ParallelGroup> groups;
+    private final List<ServerName> votersBefore;
     private final Map<StepId, StepEffect> effects = new HashMap<>();
     private final Set<StepId> visible = new HashSet<>();
     private final Set<StepId> evidence = new HashSet<>();
+    private final List<StepId> unconfirmedRestarts = new ArrayList<>();
 
     /** The steps that an earlier run finished, and those that it had only begun. */
     private record Position(List<Step> done, List<Step> begun) {}
@@ -51,7 +55,7 @@ public final class ObservedProgress {
         this.seen = seen;
         this.groups = ParallelGroup.of(plan.steps());
         var servers = new Attendance(cluster, seen);
-        List<ServerName> ranBefore = plan.steps().stream()
+        votersBefore = plan.steps().stream()
                 .filter(step -> step.action().is(Trait.COUNTS_SERVERS))
                 .flatMap(step -> step.after().stream())
                 .flatMap(condition -> condition.answering().stream())
@@ -63,7 +67,9 @@ public final class ObservedProgress {
                 effects.put(step.id(), effect);
                 if (effect.isVisible(seen, servers, configurations)) {
                     visible.add(step.id());
-                    if (isNew(effect, before, ranBefore)) {
+                    if (isUnconfirmedRestart(step.action(), configurations)) {
+                        unconfirmedRestarts.add(step.id());
+                    } else if (isNew(effect, before)) {
                         evidence.add(step.id());
                     }
                 }
@@ -79,15 +85,23 @@ public final class ObservedProgress {
         return progress.interruptedRestart()
                 .or(progress::earliestPosition)
                 .map(position -> progress.entries(position, now))
-                .orElse(List.of());
+                .orElseGet(() -> progress.unconfirmedRestarts.stream()
+                        .<Entry>map(step -> new Entry.Note(now, step, UNCONFIRMED))
+                        .toList());
+    }
+
+    /** A server may have restarted for another reason, so without a matching digest its restart is no evidence. */
+    private boolean isUnconfirmedRestart(Action action, EndCheck configurations) {
+        ServerName server = action.restarts();
+        return server != null && action.is(Trait.CONFIGURES) && !configurations.confirms(server, seen);
     }
 
     /** Returns whether an effect cannot have been visible before the plan. A later step may restore an original value. */
-    private static boolean isNew(StepEffect effect, List<StepEffect> earlier, List<ServerName> ranBefore) {
+    private boolean isNew(StepEffect effect, List<StepEffect> earlier) {
         Action action = effect.step().action();
         if (action.starts() != null) {
             boolean replacesStandIn = earlier.stream().anyMatch(StepEffect::isAboutStandIn);
-            return replacesStandIn || (earlier.isEmpty() && !ranBefore.contains(action.starts()));
+            return replacesStandIn || (earlier.isEmpty() && !votersBefore.contains(action.starts()));
         }
         return !isReload(action) && (earlier.isEmpty() || action.restarts() != null);
     }
@@ -104,12 +118,19 @@ public final class ObservedProgress {
             if (server != null && seen.server(server).isEmpty()) {
                 Map<Subject, StepEffect> expected = lastEffects(stepsBefore(group));
                 expected.remove(new ServerSubject(server.peerId()));
-                return areVisible(expected)
+                return areVisible(expected) && !wasRemoved(server)
                         ? Optional.of(new Position(stepsBefore(group), List.of(step)))
                         : Optional.empty();
             }
         }
         return Optional.empty();
+    }
+
+    /** A server that was removed from the meta group since the plan was created must not start on its old store. */
+    private boolean wasRemoved(ServerName server) {
+        return votersBefore.contains(server)
+                && !seen.ungrouped()
+                && !seen.meta().mayCount(server);
     }
 
     private Optional<Position> earliestPosition() {

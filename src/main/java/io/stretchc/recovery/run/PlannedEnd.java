@@ -23,6 +23,11 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     @FunctionalInterface
     public interface Comparison {
         Optional<String> unlike(ServerName server, ClusterSnapshot now);
+
+        /** See {@link EndCheck#confirms}. */
+        default boolean confirms(ServerName server, ClusterSnapshot now) {
+            return true;
+        }
     }
 
     /** An end without compiled configurations. */
@@ -33,6 +38,11 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     @Override
     public Optional<String> unlike(ServerName server, ClusterSnapshot now) {
         return comparison.unlike(server, now);
+    }
+
+    @Override
+    public boolean confirms(ServerName server, ClusterSnapshot now) {
+        return comparison.confirms(server, now);
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -65,6 +66,7 @@ final class StepExecution {
     private final GivenConfiguration given;
     private List<String> brokenAtEnd = List.of();
     private long changedAt;
+    private boolean observed;
     private final Lasting lasting;
 
     private volatile boolean sending;
@@ -72,7 +74,7 @@ final class StepExecution {
     private StepExecution(ApplySession run, Step step) {
         this.run = run;
         this.step = step;
-        this.after = step.action().is(COUNTS_SERVERS) ? run.allowing(step.after()) : step.after();
+        this.after = new ArrayList<>(step.action().is(COUNTS_SERVERS) ? run.allowing(step.after()) : step.after());
         this.calledBefore = run.progress.called(step.id());
         this.sentBefore = run.progress.sending(step.id());
         this.calls = new StepCalls(run, step);
@@ -96,6 +98,10 @@ final class StepExecution {
         if (step.action().stream() != null && run.deleted.contains(step.action().stream())) {
             return done(How.DELETED);
         }
+        if (!observed && !calledBefore) {
+            given.restartProof(seen).filter(proof -> !after.contains(proof)).ifPresent(after::add);
+        }
+        observed = true;
         boolean former = given.isFormer(seen);
         boolean repairing =
                 step.action().awaitedReplicas() > 0 && run.consumerRepairs.isPending(step.action().stream());

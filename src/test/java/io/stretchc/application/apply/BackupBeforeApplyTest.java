@@ -1,15 +1,29 @@
 package io.stretchc.application.apply;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stretchc.application.session.Connection;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.Engines;
+import io.stretchc.application.session.Terminal;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
 import io.stretchc.cluster.status.World;
+import io.stretchc.platform.system.Directories;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.SimulatedCluster;
 import io.stretchc.render.BackupView;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BackupBeforeApplyTest {
     private static final BackupView FAILED =
@@ -24,6 +38,28 @@ class BackupBeforeApplyTest {
         assertThatThrownBy(() -> BackupBeforeApply.requireStreamsWithLeader(FAILED, world.look(), "backups"))
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("APP/foo");
+    }
+
+    @Test
+    void aResumedPlanKeepsTheBackupFromBeforeItBegan(@TempDir Path backups) throws Exception {
+        Path earlier = Files.writeString(backups.resolve("stream.tar.s2"), "messages that the plan has deleted");
+        var messages = new StringWriter();
+        var out = new PrintWriter(messages, true);
+        var console = new Console(
+                out,
+                out,
+                InputStream.nullInputStream(),
+                Map.of(),
+                Terminal.NONE,
+                Terminal.NONE,
+                Engines.lazy(),
+                new SimulatedCluster(LostSite.world("2.10.27")));
+
+        new BackupBeforeApply(console, Connection.NONE, World.TOPOLOGY)
+                .takeUnlessPresent(backups.toString(), world.look());
+
+        assertThat(Directories.list(backups)).containsExactly(earlier);
+        assertThat(messages.toString()).contains("No new backup is taken");
     }
 
     @Test

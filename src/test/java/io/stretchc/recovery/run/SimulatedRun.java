@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
@@ -25,6 +26,9 @@ final class SimulatedRun {
     private final SimulatedCluster cluster;
     Consent.Copies copies = Consent.Copies.MADE;
     int moves = 32;
+
+    /** Whether servers report digests that prove their configurations. */
+    boolean confirmsConfigurations = true;
 
     /** What the invariants say in the end; none to judge the cluster as {@code apply} does. */
     @Nullable
@@ -71,7 +75,7 @@ final class SimulatedRun {
         cluster.cutAt(Integer.MAX_VALUE);
         cluster.journal.clear();
         cluster.journal.addAll(ObservedProgress.entries(
-                scenario.plan(), scenario.topology().backbone(), cluster.look(), this::judge, cluster.now()));
+                scenario.plan(), scenario.topology().backbone(), cluster.look(), endCheck(), cluster.now()));
     }
 
     /** Returns whether the journal shows a backup that is being restored. */
@@ -130,10 +134,25 @@ final class SimulatedRun {
                         waited.add(what);
                     }
                 },
-                this::judge,
+                endCheck(),
                 new Consent("id", "somebody", new TreeMap<>(), copies),
                 moves,
                 Long.MAX_VALUE);
+    }
+
+    private EndCheck endCheck() {
+        return new EndCheck() {
+            @Override
+            public List<String> broken(
+                    ClusterSnapshot now, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
+                return judge(now, earlier, without);
+            }
+
+            @Override
+            public boolean confirms(ServerName server, ClusterSnapshot now) {
+                return confirmsConfigurations;
+            }
+        };
     }
 
     private List<String> judge(ClusterSnapshot now, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {

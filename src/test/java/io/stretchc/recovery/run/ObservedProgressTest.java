@@ -1,0 +1,93 @@
+package io.stretchc.recovery.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.simulate.Node;
+import io.stretchc.recovery.steps.Step;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The limits of what a cluster proves about an earlier run. {@link InterruptionTest} covers every point of every plan. */
+class ObservedProgressTest {
+    private final SimulatedRun upgrade = SimulatedRun.of("upgrade", "2.12.15");
+    private final List<Step> restarts = upgrade.scenario().plan().steps().stream()
+            .filter(step -> step.action().restarts() != null)
+            .toList();
+
+    @Test
+    void aServerThatIsDownAtItsTurnIsAnInterruptedRestart() throws Exception {
+        upgrade.cluster().turns(server(0), Node.State.DOWN);
+
+        upgrade.loseJournal();
+
+        assertThat(Progress.of(upgrade.cluster().journal).called(restarts.get(0).id()))
+                .isTrue();
+    }
+
+    @Test
+    void aServerThatIsDownBeforeItsTurnIsNoEvidence() throws Exception {
+        upgrade.cluster().turns(server(2), Node.State.DOWN);
+
+        upgrade.loseJournal();
+
+        assertThat(upgrade.cluster().journal).isEmpty();
+    }
+
+    @Test
+    void aServerThatWasRemovedSinceThePlanIsNotStartedAgain() throws Exception {
+        upgrade.cluster().isReplaced(server(0));
+
+        upgrade.loseJournal();
+
+        assertThat(upgrade.cluster().journal).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void aServerThatRebootedSinceThePlanRestartsUnlessADigestConfirmsIt(boolean hasDigests, int expectedRestarts)
+            throws Exception {
+        var change = SimulatedRun.of("converge", "2.12.15");
+        change.confirmsConfigurations = hasDigests;
+        change.cluster().shows = seen -> new ClusterSnapshot(
+                seen.cluster(),
+                seen.domain(),
+                seen.servers().stream().map(ObservedProgressTest::rebooted).toList(),
+                seen.meta(),
+                seen.streams(),
+                seen.gaps());
+
+        change.until("configure-emea_3");
+
+        assertThat(change.cluster().log().lines())
+                .filteredOn(line -> line.contains("> restart emea_3"))
+                .hasSize(expectedRestarts);
+    }
+
+    /** Gives the first process of {@code emea_3} another id than the plan knows. */
+    private static ServerState rebooted(ServerState server) {
+        ServerState.Now now = server.now();
+        if (!now.id().equals("Nemea_3")) {
+            return server;
+        }
+        return server.with(
+                server.jetstream(),
+                new ServerState.Now(
+                        "Nrebooted",
+                        now.started(),
+                        now.configDigest(),
+                        now.configured(),
+                        now.meta(),
+                        now.usage(),
+                        now.settings(),
+                        now.links()));
+    }
+
+    private String server(int turn) {
+        return String.valueOf(restarts.get(turn).action().restarts());
+    }
+}
