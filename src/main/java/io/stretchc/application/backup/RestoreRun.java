@@ -5,6 +5,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
+import io.stretchc.backups.codec.ReplicaStores;
 import io.stretchc.backups.codec.StreamLook;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.store.Accounts;
@@ -89,12 +90,13 @@ public record RestoreRun(
             say(wanted);
             return ExitCode.OK;
         }
-        try (var accounts = new LiveAccounts(logins)) {
-            ServerVersion version = version(logins);
+        try (var accounts = new LiveAccounts(logins);
+                var system = JnatsQuery.connect(logins.system())) {
+            ServerVersion version = version(system);
             refuse(wanted, accounts, version);
             takenTwice(wanted, accounts, version);
             for (Wanted w : wanted) {
-                restore(w, accounts);
+                restore(w, accounts, new ReplicaStores(system));
             }
             return ExitCode.OK;
         }
@@ -212,16 +214,14 @@ public record RestoreRun(
         }
     }
 
-    private static @Nullable ServerVersion version(Logins logins) throws QueryFault {
-        try (var query = JnatsQuery.connect(logins.system())) {
-            return query.doorkeepers().stream()
-                    .flatMap(d -> ServerVersion.parse(d.version()).stream())
-                    .min(Comparator.naturalOrder())
-                    .orElse(null);
-        }
+    private static @Nullable ServerVersion version(JnatsQuery system) {
+        return system.doorkeepers().stream()
+                .flatMap(d -> ServerVersion.parse(d.version()).stream())
+                .min(Comparator.naturalOrder())
+                .orElse(null);
     }
 
-    private void restore(Wanted w, Accounts accounts) throws QueryFault {
+    private void restore(Wanted w, Accounts accounts, ReplicaStores stores) throws QueryFault {
         String name = "the stream " + Quote.of(w.stream()) + " of " + Quote.of(w.account());
         try {
             long size = java.nio.file.Files.size(w.backup().archive());
@@ -236,7 +236,7 @@ public record RestoreRun(
         } catch (IOException e) {
             throw new Ended(ExitCode.STOPPED, name + " was not restored: its backup can no longer be read.");
         }
-        StreamLook.Info i = settled(w, new StreamLook(accounts.query(w.account())))
+        StreamLook.Info i = settled(w, new StreamLook(accounts.query(w.account())), stores)
                 .orElseThrow(
                         () -> new Ended(
                                 ExitCode.STOPPED,
@@ -284,7 +284,7 @@ public record RestoreRun(
     }
 
     /** Waits for the leader, the replicas, the messages that the backup counted, and the consumers. */
-    private Optional<StreamLook.Info> settled(Wanted w, StreamLook look) throws QueryFault {
+    private Optional<StreamLook.Info> settled(Wanted w, StreamLook look, ReplicaStores stores) throws QueryFault {
         BackupManifest.State counted = w.backup().file().counts();
         long consumers = w.backup().contents().consumers().size();
         long end = console.clock().nanos()
@@ -296,12 +296,20 @@ public record RestoreRun(
                     && info.get().whole()
                     && info.get().consumers() >= consumers
                     && info.get().state().lastSequence() >= counted.lastSequence()
-                    && (consumers == 0 || look.consumers(w.stream()) >= consumers)) {
+                    && (consumers == 0 || look.consumers(w.stream()) >= consumers)
+                    && hasAllMessagesOnEachReplica(w, stores)) {
                 return info;
             }
             console.pause(Duration.ofMillis(200));
         }
         return Optional.empty();
+    }
+
+    private static boolean hasAllMessagesOnEachReplica(Wanted w, ReplicaStores stores) throws QueryFault {
+        BackupManifest.State counted = w.backup().file().counts();
+        return counted.messages() == 0
+                || stores.lastSequences(w.account(), w.stream()).stream()
+                        .allMatch(last -> last >= counted.lastSequence());
     }
 
     private static String whole(Wanted w) {
