@@ -24,7 +24,7 @@
     <!-- What -Pall adds: unit tests of many more cases, and integration tests on further releases. -->
     <tests.excluded>exhaustive</tests.excluded>
     <its.excluded>long</its.excluded>
-    <its.forks>4</its.forks>
+    <its.forks>2</its.forks>
     <!-- A test's JVM lives for a minute: it compiles quickly instead of well, and needs no collector of many threads. -->
     <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm>
     <!-- JaCoCo sets it to its agent. -->

@@ -292,10 +292,10 @@ final class LabIT {
         Files.writeString(
                 topology,
                 Files.readString(Path.of(STRETCH))
-                        .replace("  http_base_path: /nats/dashboard", "  extra: { write_deadline: soon }"));
+                        .replace("  http_base_path: /nats/dashboard", "  extra: { max_control_line: 9999999999 }"));
         Stretchc up = lab("up", topology.toString(), "--ports", "19200");
         assertThat(up.code()).isEqualTo(6);
-        assertThat(up.err()).contains("ended. The last lines of its log:", "write_deadline");
+        assertThat(up.err()).contains("ended. The last lines of its log:", "max_control_line");
         assertThat(lab("down").code()).isZero();
     }
 }

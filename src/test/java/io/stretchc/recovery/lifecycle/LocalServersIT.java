@@ -89,6 +89,8 @@ class LocalServersIT {
             assertThat(driver.reload(SERVER)).isInstanceOf(Outcome.Acted.class);
             await().untilAsserted(() -> assertThat(log).content().contains("Reloaded"));
 
+            assertThat(driver.copy(SERVER)).as("a store without files").isInstanceOf(Outcome.Failed.class);
+            Files.writeString(store.resolve("jetstream/1.blk"), "a message");
             assertThat(driver.copy(SERVER)).isInstanceOf(Outcome.Acted.class);
             assertThat(home.resolve("copies/us_1/jetstream")).isDirectory();
 
