@@ -297,7 +297,7 @@ public record RestoreRun(
                     && info.get().consumers() >= consumers
                     && info.get().state().lastSequence() >= counted.lastSequence()
                     && (consumers == 0 || look.consumers(w.stream()) >= consumers)
-                    && hasAllMessagesOnEachReplica(w, stores)) {
+                    && hasAllMessagesOnEachReplica(w, info.get().replicas(), stores)) {
                 return info;
             }
             console.pause(Duration.ofMillis(200));
@@ -305,11 +305,23 @@ public record RestoreRun(
         return Optional.empty();
     }
 
-    private static boolean hasAllMessagesOnEachReplica(Wanted w, ReplicaStores stores) throws QueryFault {
+    /** A replica that does not report counts as incomplete. If none may be asked, the operator is told so. */
+    private boolean hasAllMessagesOnEachReplica(Wanted w, int replicas, ReplicaStores stores) throws QueryFault {
         BackupManifest.State counted = w.backup().file().counts();
-        return counted.messages() == 0
-                || stores.lastSequences(w.account(), w.stream()).stream()
-                        .allMatch(last -> last >= counted.lastSequence());
+        if (counted.messages() == 0 || replicas == 1) {
+            return true;
+        }
+        List<Long> lastSequences = stores.lastSequences(w.account(), w.stream());
+        if (lastSequences.isEmpty()) {
+            console.say(Quote.text("""
+                    Not checked: whether each replica of `%s` has its messages yet. No server reported the stream to
+                    this user; that needs the system account.""", w.account() + "/" + w.stream()));
+            return true;
+        }
+        return lastSequences.stream()
+                        .filter(last -> last >= counted.lastSequence())
+                        .count()
+                >= replicas;
     }
 
     private static String whole(Wanted w) {
