@@ -41,7 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The lines of a shell runbook that carry out the action of a step. {@link ShellPlan} checks its conditions. */
+/** The lines of a shell runbook that perform the action of a step. {@link ShellPlan} checks its conditions. */
 record ShellActions(Step step) implements Action.Visitor<List<String>> {
     @Override
     public List<String> takeCensus(TakeCensus action) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /**
  * Renders a plan as a runbook for a POSIX shell and the {@code nats} CLI. Each step runs as in {@code apply}: unless its
- * result already holds, the preconditions are checked and the action is carried out; then the postconditions are checked.
+ * result already holds, the preconditions are checked and the action is performed; then the postconditions are checked.
  * The operator is asked for every action and condition that the CLI cannot handle.
  */
 public final class ShellPlan {

@@ -5,7 +5,8 @@ import java.util.stream.Stream;
 
 /**
  * How servers are started, stopped and reloaded, their configurations deployed, their releases installed and their stores
- * copied or set aside: by a person, as local processes, or by commands given as argument lists. A person does what has no command.
+ * copied or set aside: manually, as local processes, or by commands given as argument lists. A missing command is a
+ * manual step.
  */
 public record Lifecycle(
         Kind kind,

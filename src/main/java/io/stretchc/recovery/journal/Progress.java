@@ -108,7 +108,7 @@ public final class Progress {
         return List.copyOf(skipped);
     }
 
-    /** Returns whether nothing is left to do for the step: it was carried out or skipped. */
+    /** Returns whether nothing is left to do for the step: it was applied or skipped. */
     public boolean done(StepId step) {
         return has(step, Entry.Done.class);
     }

@@ -10,6 +10,6 @@ public enum StepState {
     DONE,
     /** Begun, and the run stopped at it. */
     STOPPED,
-    /** Not carried out, and the plan went on: the operator declined it, or its stream was deleted. */
+    /** Not applied, and the plan continued: the operator declined it, or its stream was deleted. */
     SKIPPED
 }

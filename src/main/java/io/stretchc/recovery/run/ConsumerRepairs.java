@@ -67,9 +67,9 @@ final class ConsumerRepairs {
     /** Deletes consumers and creates them again. They lose their positions. */
     Call recreate(StreamId stream, List<ConsumerState> consumers) {
         String result = "the consumer " + names(consumers)
-                + " begins anew: its only replica was on a server that is gone for good, and its position with it";
+                + " is recreated and loses its position: its only replica was on a permanently lost server";
         return new Call(
-                "create the consumer " + names(consumers) + " of " + stream.name() + " anew",
+                "recreate the consumer " + names(consumers) + " of " + stream.name(),
                 RETRY,
                 () -> repair(stream, consumers, this::delete, result));
     }

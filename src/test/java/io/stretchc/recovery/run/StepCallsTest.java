@@ -55,7 +55,7 @@ class StepCallsTest {
         assertThat(requests(world, List.of(), lost).awaitStream(wait))
                 .get()
                 .extracting(Call::detail)
-                .isEqualTo("create the consumer `dur` of foo anew");
+                .isEqualTo("recreate the consumer `dur` of foo");
         assertThat(requests(world, List.of(), Set.of()).awaitStream(wait)).isEmpty();
 
         world.stream("foo").consumerReplicas = 3;
