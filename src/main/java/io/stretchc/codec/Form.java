@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -57,10 +56,10 @@ public sealed interface Form {
      * @param declared whether the value is declared to be empty or zero at times
      * @param missing whether the key is written even when there is no value
      */
-    static Form of(Type generic, Key key, boolean declared, boolean missing, Mapping.Style style) {
+    static Form of(Type generic, String name, Key key, boolean declared, boolean missing, Mapping.Style style) {
         boolean mayBeEmpty = declared || style != Mapping.Style.FULL;
         if (generic instanceof ParameterizedType list) {
-            return new Items(of(list.getActualTypeArguments()[0], key, false, false, style), mayBeEmpty);
+            return new Items(of(list.getActualTypeArguments()[0], name, key, false, false, style), mayBeEmpty);
         }
         Class<?> type = (Class<?>) generic;
         Pattern pattern = key.pattern().isEmpty() ? null : Pattern.compile(key.pattern());
@@ -85,9 +84,9 @@ public sealed interface Form {
         }
         if (type == Duration.class) {
             return new Time(
-                    key.value().endsWith("_ns")
+                    name.endsWith("_ns")
                             ? TimeUnit.NANOSECONDS
-                            : key.value().endsWith("_ms") ? TimeUnit.MILLISECONDS : TimeUnit.SECONDS);
+                            : name.endsWith("_ms") ? TimeUnit.MILLISECONDS : TimeUnit.SECONDS);
         }
         if (type == Path.class) {
             return new Parsed("not a path", text -> Optional.of(Path.of(text)));
@@ -189,7 +188,7 @@ public sealed interface Form {
         public static final String NONE = "none";
 
         public static String of(Enum<?> value) {
-            return value.name().toLowerCase(Locale.ROOT);
+            return JsonResult.word(value);
         }
 
         @Override

@@ -153,7 +153,7 @@ public final class Mapping {
                 type,
                 type.isAnnotationPresent(Inline.class)
                         ? null
-                        : Form.of(component.getGenericType(), key, key.mayBeEmpty() || missing, missing, style),
+                        : Form.of(component.getGenericType(), word, key, key.mayBeEmpty() || missing, missing, style),
                 optional,
                 nullable ? null : ABSENT.get(type),
                 accessor(component));

@@ -1,5 +1,6 @@
 package io.stretchc.release;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,7 +51,9 @@ public record ReloadTable(List<ServerVersion> releases, Map<String, List<String>
      * @param reloads whether a reload is enough
      * @param basis why, with the releases that it rests on, as a part of a sentence
      */
-    public record Verdict(boolean reloads, String basis) {}
+    public record Verdict(
+            @JsonProperty("reloads") boolean reloads,
+            @JsonProperty("basis") String basis) {}
 
     /**
      * The verdict for a release. A release that was not asked is judged by the ones before and after it; where they differ,

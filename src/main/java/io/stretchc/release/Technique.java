@@ -1,5 +1,6 @@
 package io.stretchc.release;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.Recovery;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.Locale;
@@ -12,12 +13,16 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Technique {
     /** Empty servers with new names, as many as votes are missing. */
+    @JsonProperty("arbiter")
     ARBITER("arbiter"),
     /** Empty servers with new names, one for each lost server, all up together. */
+    @JsonProperty("new_servers")
     NEW_SERVERS("new servers"),
     /** Empty servers with the names of the lost ones. */
+    @JsonProperty("stand_ins")
     STAND_INS("stand-ins"),
     /** The servers are told to make do with a smaller quorum for five minutes; no new server. */
+    @JsonProperty("rescue")
     RESCUE("rescue");
 
     private final String title;

@@ -2,6 +2,7 @@ package io.stretchc.render;
 
 import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -33,16 +34,22 @@ final class PlanScene {
     /** The state in which a server is drawn. */
     enum Mark {
         /** It answers. */
+        @JsonProperty("alive")
         ALIVE,
         /** A member that does not answer. */
+        @JsonProperty("silent")
         SILENT,
         /** A name that must not answer, although it need not be that of a member. */
+        @JsonProperty("absent")
         ABSENT,
         /** The plan starts it. */
+        @JsonProperty("started")
         STARTED,
         /** No longer a member. */
+        @JsonProperty("removed")
         REMOVED,
         /** Stopped for good. */
+        @JsonProperty("stopped")
         STOPPED
     }
 

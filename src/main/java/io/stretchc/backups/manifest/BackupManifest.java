@@ -1,5 +1,6 @@
 package io.stretchc.backups.manifest;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.Key;
 import java.time.Instant;
@@ -24,18 +25,20 @@ import org.jspecify.annotations.Nullable;
  * @param unreachableConsumers the consumers that had no leader, so that the backup lacks their current positions
  */
 public record BackupManifest(
-        String account,
-        String stream,
-        String cluster,
-        @Key("server_version") ServerVersion version,
-        @Key("archive") ArchiveFormat format,
-        Instant taken,
-        State state,
-        String live,
-        List<FileSum> files,
-        @Key(json = true) String config,
-        List<Consumer> consumers,
-        @Key(optional = true) List<String> unreachableConsumers) {
+        @JsonProperty("account") String account,
+        @JsonProperty("stream") String stream,
+        @JsonProperty("cluster") String cluster,
+        @JsonProperty("server_version") ServerVersion version,
+        @JsonProperty("archive") ArchiveFormat format,
+        @JsonProperty("taken") Instant taken,
+        @JsonProperty("state") State state,
+        @JsonProperty("live") String live,
+        @JsonProperty("files") List<FileSum> files,
+        @JsonProperty("config") @Key(json = true) String config,
+        @JsonProperty("consumers") List<Consumer> consumers,
+
+        @JsonProperty("unreachable_consumers") @Key(optional = true)
+        List<String> unreachableConsumers) {
     public BackupManifest {
         files = files.stream().sorted(Comparator.comparing(FileSum::name)).toList();
         consumers =
@@ -43,14 +46,21 @@ public record BackupManifest(
     }
 
     /** Counts of a stream. */
-    public record State(long messages, long bytes, long firstSequence, long lastSequence) {}
+    public record State(
+            @JsonProperty("messages") long messages,
+            @JsonProperty("bytes") long bytes,
+            @JsonProperty("first_sequence") long firstSequence,
+            @JsonProperty("last_sequence") long lastSequence) {}
 
     /**
      * A file.
      *
      * @param sha256 the digest in hexadecimal digits
      */
-    public record FileSum(String name, long bytes, String sha256) {}
+    public record FileSum(
+            @JsonProperty("name") String name,
+            @JsonProperty("bytes") long bytes,
+            @JsonProperty("sha256") String sha256) {}
 
     /**
      * A consumer when the archive was begun.
@@ -58,13 +68,15 @@ public record BackupManifest(
      * @param config configuration as JSON
      */
     public record Consumer(
-            String name,
-            Position delivered,
-            Position ackFloor,
-            @Key(json = true) String config) {}
+            @JsonProperty("name") String name,
+            @JsonProperty("delivered") Position delivered,
+            @JsonProperty("ack_floor") Position ackFloor,
+            @JsonProperty("config") @Key(json = true) String config) {}
 
     /** A position of a consumer, as a consumer sequence and a stream sequence. */
-    public record Position(long consumer, long stream) {}
+    public record Position(
+            @JsonProperty("consumer") long consumer,
+            @JsonProperty("stream") long stream) {}
 
     /** What became of a backup of a stream. */
     public sealed interface Outcome {

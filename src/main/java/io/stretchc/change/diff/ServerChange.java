@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -41,13 +42,20 @@ public record ServerChange(
 
     /** What is to be done with a server. */
     public enum Effect {
+        @JsonProperty("none")
         NONE,
+        @JsonProperty("reload")
         RELOAD,
+        @JsonProperty("restart")
         RESTART,
         /** A running cluster cannot take the change. */
+        @JsonProperty("impossible")
         IMPOSSIBLE,
+        @JsonProperty("renamed")
         RENAMED,
+        @JsonProperty("new")
         NEW,
+        @JsonProperty("gone")
         GONE;
 
         /** The name that messages use. */

@@ -1,9 +1,9 @@
 package io.stretchc.change.diff;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.json.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,29 +19,36 @@ import org.jspecify.annotations.Nullable;
  * @param settings the settings of the stream that differ, but for its replicas and tags
  */
 public record StreamChange(
-        String account,
-        String name,
-        @Key("change") Kind kind,
-        Replicas replicas,
-        List<ServerName> leaving,
-        @Nullable Move move,
-        int copies,
-        long bytes,
-        boolean observed,
-        List<SettingChange> settings) {
+        @JsonProperty("account") String account,
+        @JsonProperty("name") String name,
+        @JsonProperty("change") Kind kind,
+        @JsonProperty("replicas") Replicas replicas,
+        @JsonProperty("leaving") List<ServerName> leaving,
+        @JsonProperty("move") @Nullable Move move,
+        @JsonProperty("copies") int copies,
+        @JsonProperty("bytes") long bytes,
+        @JsonProperty("observed") boolean observed,
+        @JsonProperty("settings") List<SettingChange> settings) {
     /** What becomes of a stream. */
     public enum Kind {
+        @JsonProperty("new")
         NEW,
         /** No longer declared; only a person deletes a stream. */
+        @JsonProperty("gone")
         GONE,
+        @JsonProperty("changed")
         CHANGED
     }
 
     /** The sites that a stream leaves, and those where it can be afterwards. */
-    public record Move(List<SiteName> from, List<SiteName> to) {}
+    public record Move(
+            @JsonProperty("from") List<SiteName> from,
+            @JsonProperty("to") List<SiteName> to) {}
 
     /** The number of replicas before and after. */
-    public record Replicas(int before, int after) {}
+    public record Replicas(
+            @JsonProperty("before") int before,
+            @JsonProperty("after") int after) {}
 
     /** Returns whether anything changes. */
     boolean different() {

@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -12,7 +13,9 @@ import java.util.SortedSet;
  *
  * @param text sentences: what happens, and what to do
  */
-public record Warning(Kind kind, String text) {
+public record Warning(
+        @JsonProperty("kind") Kind kind,
+        @JsonProperty("text") String text) {
     /** A warning with values in its places, as in {@link Quote#text}. */
     @FormatMethod
     static Warning of(Kind kind, @FormatString String text, Object... values) {
@@ -31,23 +34,36 @@ public record Warning(Kind kind, String text) {
     /** The kinds of warnings, in the order in which they are listed. */
     public enum Kind {
         /** nats-server deletes streams that are there, or no longer serves them. */
+        @JsonProperty("streams")
         STREAMS,
+        @JsonProperty("cluster_name")
         CLUSTER_NAME,
+        @JsonProperty("domain")
         DOMAIN,
+        @JsonProperty("unique_tag")
         UNIQUE_TAG,
+        @JsonProperty("release")
         RELEASE,
+        @JsonProperty("membership")
         MEMBERSHIP,
         /** Servers with the old and with the new settings would refuse each other's routes, so no plan changes them at once. */
+        @JsonProperty("routes")
         ROUTES,
+        @JsonProperty("addresses")
         ADDRESSES,
+        @JsonProperty("limits")
         LIMITS,
         /** `validate` finds something that it did not find before. */
+        @JsonProperty("finding")
         FINDING,
         /** The new configurations read files that the servers did not read before. */
+        @JsonProperty("files")
         FILES,
         /** An environment variable has a value that no server can read. */
+        @JsonProperty("variable")
         VARIABLE,
         /** Something could not be compared. */
+        @JsonProperty("unseen")
         UNSEEN;
 
         /** Returns whether it tells of a change. */

@@ -1,5 +1,6 @@
 package io.stretchc.change.stop;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
@@ -7,7 +8,6 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Attendance;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -22,11 +22,11 @@ import java.util.List;
  * @param missing entries that the others lack, all together
  */
 public record CatchUp(
-        List<ServerName> silent,
-        @Key("not_current_in_the_meta_group") List<ServerName> outside,
-        int replicas,
-        int current,
-        @Key("missing_entries") long missing) {
+        @JsonProperty("silent") List<ServerName> silent,
+        @JsonProperty("not_current_in_the_meta_group") List<ServerName> outside,
+        @JsonProperty("replicas") int replicas,
+        @JsonProperty("current") int current,
+        @JsonProperty("missing_entries") long missing) {
     /** How far the servers are in this look. */
     public static CatchUp of(ResolvedTopology topology, ClusterSnapshot seen, Collection<ServerName> servers) {
         var who = new Attendance(topology.backbone(), seen);

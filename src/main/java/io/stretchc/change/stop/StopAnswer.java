@@ -1,7 +1,7 @@
 package io.stretchc.change.stop;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
 import java.util.List;
 
 /**
@@ -15,13 +15,13 @@ import java.util.List;
  * @param tight the number of streams that then stop with the next replica; 0 if the servers cannot be stopped
  */
 public record StopAnswer(
-        String cluster,
-        List<ServerName> servers,
-        int looks,
-        List<Obstacle> obstacles,
-        List<ServerName> atOnce,
-        int margin,
-        @Key("tight_streams") int tight) {
+        @JsonProperty("cluster") String cluster,
+        @JsonProperty("servers") List<ServerName> servers,
+        @JsonProperty("looks") int looks,
+        @JsonProperty("obstacles") List<Obstacle> obstacles,
+        @JsonProperty("at_once") List<ServerName> atOnce,
+        @JsonProperty("margin") int margin,
+        @JsonProperty("tight_streams") int tight) {
     /** Returns whether all of them can be stopped at once. */
     public boolean yes() {
         return obstacles.isEmpty();

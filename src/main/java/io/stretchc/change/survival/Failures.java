@@ -1,7 +1,7 @@
 package io.stretchc.change.survival;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param worst the first of the worst sets; null if no set harms anything
  */
 public record Failures(
-        @Key("servers") int count,
-        @Key("cases") long sets,
-        long metaStops,
-        @Key("a_stream_stops") long streamsStop,
-        @Key("a_stream_is_lost") long streamsLost,
-        @Nullable LossCase worst) {
+        @JsonProperty("servers") int count,
+        @JsonProperty("cases") long sets,
+        @JsonProperty("meta_stops") long metaStops,
+        @JsonProperty("a_stream_stops") long streamsStop,
+        @JsonProperty("a_stream_is_lost") long streamsLost,
+        @JsonProperty("worst") @Nullable LossCase worst) {
     /** The number of sets up to which all are tried. */
     public static final long MOST_SETS = 5_000_000;
 

@@ -1,5 +1,6 @@
 package io.stretchc.change.survival;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,11 +20,19 @@ import java.util.stream.Collectors;
  * @param directReads whether a copy without a leader answers direct gets
  */
 public record Group(
-        Kind kind, String account, String name, int size, List<Set<ServerName>> places, boolean directReads) {
+        @JsonProperty("kind") Kind kind,
+        @JsonProperty("account") String account,
+        @JsonProperty("name") String name,
+        @JsonProperty("size") int size,
+        @JsonProperty("places") List<Set<ServerName>> places,
+        @JsonProperty("direct_reads") boolean directReads) {
     /** The kinds of groups, in the order in which they are listed. */
     public enum Kind {
+        @JsonProperty("meta")
         META,
+        @JsonProperty("stream")
         STREAM,
+        @JsonProperty("consumer")
         CONSUMER
     }
 

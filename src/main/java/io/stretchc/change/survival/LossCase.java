@@ -1,5 +1,6 @@
 package io.stretchc.change.survival;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.LostTogether;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -21,7 +22,10 @@ import java.util.stream.Stream;
  * @param single servers that are named besides
  * @param servers all lost servers, with those of the sites
  */
-public record LossCase(List<SiteName> sites, Set<ServerName> single, Set<ServerName> servers) {
+public record LossCase(
+        @JsonProperty("sites") List<SiteName> sites,
+        @JsonProperty("single") Set<ServerName> single,
+        @JsonProperty("servers") Set<ServerName> servers) {
     public LossCase {
         single = Collections.unmodifiableSortedSet(new TreeSet<>(single));
         servers = Collections.unmodifiableSortedSet(new TreeSet<>(servers));

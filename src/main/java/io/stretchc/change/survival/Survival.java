@@ -1,5 +1,6 @@
 package io.stretchc.change.survival;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.release.Quorum;
@@ -30,11 +31,11 @@ public final class Survival {
      * @param harmed the groups that do not survive, the meta group among them
      */
     public record Effect(
-            LossCase loss,
-            GroupFate meta,
-            int votersLeft,
-            Map<Group.Kind, Map<GroupFate, Integer>> harm,
-            List<Group> harmed) {
+            @JsonProperty("loss") LossCase loss,
+            @JsonProperty("meta") GroupFate meta,
+            @JsonProperty("voters_left") int votersLeft,
+            @JsonProperty("harm") Map<Group.Kind, Map<GroupFate, Integer>> harm,
+            @JsonProperty("harmed") List<Group> harmed) {
         /** The number of groups of a kind with a fate. */
         public int count(Group.Kind kind, GroupFate fate) {
             return harm.getOrDefault(kind, Map.of()).getOrDefault(fate, 0);
@@ -67,7 +68,10 @@ public final class Survival {
      * @param servers the smallest number of its servers that stops it
      * @param losses the smallest sets of sites that stop it, all of the same size; empty if no set of sites does
      */
-    public record Breaking(List<Group> groups, int servers, List<LossCase> losses) {
+    public record Breaking(
+            @JsonProperty("groups") List<Group> groups,
+            @JsonProperty("servers") int servers,
+            @JsonProperty("losses") List<LossCase> losses) {
         /** The first of the groups. */
         public Group group() {
             return groups.get(0);

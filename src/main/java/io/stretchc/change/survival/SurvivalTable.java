@@ -1,12 +1,12 @@
 package io.stretchc.change.survival;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.platform.json.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -24,23 +24,25 @@ import org.jspecify.annotations.Nullable;
  * @param breaking what it takes to stop each group
  */
 public record SurvivalTable(
-        String cluster,
-        @Key("meta_group_shared_with") List<String> shares,
-        boolean observed,
-        @Nullable ServerVersion version,
-        int servers,
-        int sites,
-        int streams,
-        int consumers,
-        List<Row> losses,
-        @Key("any") List<Failures> failures,
-        @Key("groups") List<Survival.Breaking> breaking) {
+        @JsonProperty("cluster") String cluster,
+        @JsonProperty("meta_group_shared_with") List<String> shares,
+        @JsonProperty("observed") boolean observed,
+        @JsonProperty("version") @Nullable ServerVersion version,
+        @JsonProperty("servers") int servers,
+        @JsonProperty("sites") int sites,
+        @JsonProperty("streams") int streams,
+        @JsonProperty("consumers") int consumers,
+        @JsonProperty("losses") List<Row> losses,
+        @JsonProperty("any") List<Failures> failures,
+        @JsonProperty("groups") List<Survival.Breaking> breaking) {
     /**
      * The effect of a loss.
      *
      * @param recovery the way back that the planner finds; null where nothing stops
      */
-    public record Row(Survival.Effect effect, @Nullable Recovery recovery) {}
+    public record Row(
+            @JsonProperty("effect") Survival.Effect effect,
+            @JsonProperty("recovery") @Nullable Recovery recovery) {}
 
     /**
      * A way back.
@@ -48,7 +50,9 @@ public record SurvivalTable(
      * @param steps number of steps of the plan; 0 if there is none
      * @param text the command and the technique, or why there is no plan
      */
-    public record Recovery(int steps, String text) {}
+    public record Recovery(
+            @JsonProperty("steps") int steps,
+            @JsonProperty("text") String text) {}
 
     /**
      * Makes the table.

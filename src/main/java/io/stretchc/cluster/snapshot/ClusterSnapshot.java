@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -33,12 +34,12 @@ import org.jspecify.annotations.Nullable;
  * @param gaps what could not be seen, and why: a snapshot with gaps proves less
  */
 public record ClusterSnapshot(
-        String cluster,
-        @Nullable String domain,
-        List<ServerState> servers,
-        MetaGroup meta,
-        List<StreamState> streams,
-        @Key(passing = true) List<Gap> gaps) {
+        @JsonProperty("cluster") String cluster,
+        @JsonProperty("domain") @Nullable String domain,
+        @JsonProperty("servers") List<ServerState> servers,
+        @JsonProperty("meta") MetaGroup meta,
+        @JsonProperty("streams") List<StreamState> streams,
+        @JsonProperty("gaps") @Key(passing = true) List<Gap> gaps) {
     public ClusterSnapshot {
         servers = servers.stream()
                 .sorted(Comparator.comparing((ServerState s) -> s.name().text())

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
@@ -18,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * answers has a copy
  */
 public record ConsumerState(
-        String name,
-        boolean durable,
-        int replicas,
-        @Key(value = "config", json = true) String json,
-        List<Member> members,
-        @Key(passing = true) @Nullable Now now) {
+        @JsonProperty("name") String name,
+        @JsonProperty("durable") boolean durable,
+        @JsonProperty("replicas") int replicas,
+        @JsonProperty("config") @Key(json = true) String json,
+        @JsonProperty("members") List<Member> members,
+        @JsonProperty("now") @Key(passing = true) @Nullable Now now) {
     public ConsumerState {
         members = InOrder.of(members, Member.BY_PEER);
     }
@@ -85,11 +86,11 @@ public record ConsumerState(
      * @param ackPending number of messages delivered but not acknowledged
      */
     public record Now(
-            ServerName leader,
-            long delivered,
-            long deliveredConsumer,
-            long ackFloor,
-            long ackFloorConsumer,
-            long pending,
-            long ackPending) {}
+            @JsonProperty("leader") ServerName leader,
+            @JsonProperty("delivered") long delivered,
+            @JsonProperty("delivered_consumer") long deliveredConsumer,
+            @JsonProperty("ack_floor") long ackFloor,
+            @JsonProperty("ack_floor_consumer") long ackFloorConsumer,
+            @JsonProperty("pending") long pending,
+            @JsonProperty("ack_pending") long ackPending) {}
 }

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import java.time.Duration;
@@ -14,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param name null if the server no longer knows it and only has the peer id
  */
 public record Member(
-        @Nullable ServerName name,
-        String peer,
-        @Key(passing = true) Now now) {
+        @JsonProperty("name") @Nullable ServerName name,
+        @JsonProperty("peer") String peer,
+        @JsonProperty("now") @Key(passing = true) Now now) {
     static final Comparator<Member> BY_PEER = Comparator.comparing(Member::peer);
 
     /**
@@ -30,11 +31,11 @@ public record Member(
      * again
      */
     public record Now(
-            boolean current,
-            boolean offline,
-            long lag,
-            @Key("active_ns") Duration active,
-            @Nullable Boolean keepsUp) {
+            @JsonProperty("current") boolean current,
+            @JsonProperty("offline") boolean offline,
+            @JsonProperty("lag") long lag,
+            @JsonProperty("active_ns") Duration active,
+            @JsonProperty("keeps_up") @Nullable Boolean keepsUp) {
         /** The values of one look. */
         public Now(boolean current, boolean offline, long lag, Duration active) {
             this(current, offline, lag, active, null);

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import java.time.Duration;
@@ -14,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param members members reported by the leader; without a leader, those that followers know
  */
 public record MetaGroup(
-        int size, List<Member> members, @Key(passing = true) Now now) {
+        @JsonProperty("size") int size,
+        @JsonProperty("members") List<Member> members,
+        @JsonProperty("now") @Key(passing = true) Now now) {
     /** A member that the leader has not heard of for so long may be dead: members report every second. */
     public static final Duration LATELY = Duration.ofSeconds(2);
 
@@ -28,7 +31,9 @@ public record MetaGroup(
      * @param leader the one server that claims to be the leader; null if none does, or more than one
      * @param claims all servers that claim to be the leader
      */
-    public record Now(@Nullable ServerName leader, List<ServerName> claims) {
+    public record Now(
+            @JsonProperty("leader") @Nullable ServerName leader,
+            @JsonProperty("claims") List<ServerName> claims) {
         public Now {
             claims = List.copyOf(claims);
         }

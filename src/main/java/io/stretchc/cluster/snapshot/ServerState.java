@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -20,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param tags tags as nats-server reports them, in lower case
  */
 public record ServerState(
-        ServerName name,
-        String peer,
-        ServerVersion version,
-        String cluster,
-        @Nullable String domain,
-        @Key(passing = true) @Nullable SiteName site,
-        List<String> tags,
-        JetStream jetstream,
-        @Key(passing = true) Now now) {
+        @JsonProperty("name") ServerName name,
+        @JsonProperty("peer") String peer,
+        @JsonProperty("version") ServerVersion version,
+        @JsonProperty("cluster") String cluster,
+        @JsonProperty("domain") @Nullable String domain,
+        @JsonProperty("site") @Key(passing = true) @Nullable SiteName site,
+        @JsonProperty("tags") List<String> tags,
+        @JsonProperty("jetstream") JetStream jetstream,
+        @JsonProperty("now") @Key(passing = true) Now now) {
     public ServerState {
         tags = List.copyOf(tags);
     }
@@ -56,12 +57,15 @@ public record ServerState(
 
     /** The state of JetStream on a server. */
     public enum JetStream {
+        @JsonProperty("enabled")
         ENABLED,
         /**
          * The server was configured without JetStream, or has shut it down, as after its removal from the meta group.
          */
+        @JsonProperty("disabled")
         DISABLED,
         /** The server answered a ping but not the request about its JetStream. */
+        @JsonProperty("unknown")
         UNKNOWN
     }
 
@@ -89,14 +93,17 @@ public record ServerState(
      * @param links how it is connected; null if it was not heard through the cluster
      */
     public record Now(
-            String id,
-            @Nullable String started,
-            @Nullable String configDigest,
-            @Nullable String configured,
-            @Nullable MetaView meta,
+            @JsonProperty("id") String id,
+            @JsonProperty("started") @Nullable String started,
+            @JsonProperty("config_digest") @Nullable String configDigest,
+            @JsonProperty("configured") @Nullable String configured,
+            @JsonProperty("meta") @Nullable MetaView meta,
             Usage usage,
-            @Key(json = true) @Nullable String settings,
-            @Nullable Links links) {
+
+            @JsonProperty("settings") @Key(json = true) @Nullable
+            String settings,
+
+            @JsonProperty("links") @Nullable Links links) {
         /** The values of a server that reports no limit, and was not asked when it read its configuration. */
         public Now(
                 String id,
@@ -123,10 +130,14 @@ public record ServerState(
      */
     @Inline
     public record Usage(
-            long storage,
-            long memory,
-            @Key(optional = true) long storageLimit,
-            @Key(optional = true) long memoryLimit) {
+            @JsonProperty("storage") long storage,
+            @JsonProperty("memory") long memory,
+
+            @JsonProperty("storage_limit") @Key(optional = true)
+            long storageLimit,
+
+            @JsonProperty("memory_limit") @Key(optional = true)
+            long memoryLimit) {
         /** That of a server that tells nothing about it. */
         public static final Usage NONE = new Usage(0, 0, 0, 0);
 
@@ -162,13 +173,13 @@ public record ServerState(
      * @param trips how long a message and its answer take on its routes; empty if it was not asked
      */
     public record Links(
-            String at,
-            List<String> routes,
-            List<String> gateways,
-            @Nullable List<String> leafs,
-            @Key("certificate_ends") @Nullable String certificate,
-            @Key(optional = true) long slow,
-            @Key(optional = true) List<Trip> trips) {
+            @JsonProperty("at") String at,
+            @JsonProperty("routes") List<String> routes,
+            @JsonProperty("gateways") List<String> gateways,
+            @JsonProperty("leafs") @Nullable List<String> leafs,
+            @JsonProperty("certificate_ends") @Nullable String certificate,
+            @JsonProperty("slow") @Key(optional = true) long slow,
+            @JsonProperty("trips") @Key(optional = true) List<Trip> trips) {
         public Links {
             trips = List.copyOf(trips);
             routes = List.copyOf(routes);
@@ -178,7 +189,9 @@ public record ServerState(
     }
 
     /** The round-trip time to another server. */
-    public record Trip(ServerName to, @Key("time_ns") Duration time) {}
+    public record Trip(
+            @JsonProperty("to") ServerName to,
+            @JsonProperty("time_ns") Duration time) {}
 
     /**
      * The meta group as one server sees it. Followers of 2.10 to 2.14 name a dead leader for more than 20 s.
@@ -190,11 +203,11 @@ public record ServerState(
      * @param log its log of the group; null if it was not asked for it
      */
     public record MetaView(
-            @Nullable ServerName leader,
-            int clusterSize,
-            int quorumNeeded,
-            boolean rescue,
-            @Nullable MetaLog log) {
+            @JsonProperty("leader") @Nullable ServerName leader,
+            @JsonProperty("cluster_size") int clusterSize,
+            @JsonProperty("quorum_needed") int quorumNeeded,
+            @JsonProperty("rescue") boolean rescue,
+            @JsonProperty("log") @Nullable MetaLog log) {
         /** A view without the log. */
         public MetaView(@Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue) {
             this(leader, clusterSize, quorumNeeded, rescue, null);
@@ -208,7 +221,9 @@ public record ServerState(
      * @param last the number of the last entry; 0 for a server that came back empty
      * @param unsaved the number of decisions that are not in the saved state yet
      */
-    public record MetaLog(long last, long unsaved) {}
+    public record MetaLog(
+            @JsonProperty("last") long last,
+            @JsonProperty("unsaved") long unsaved) {}
 
     /**
      * Returns whether the server greets new connections but was not reached through the cluster: only the answer to a

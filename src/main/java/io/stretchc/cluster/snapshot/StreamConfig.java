@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.platform.json.Inline;
@@ -17,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 @Inline
 public record StreamConfig(
-        int replicas,
-        @Nullable String placementCluster,
-        List<String> placementTags,
-        List<String> subjects,
-        String storage,
-        String retention,
-        @Key(value = "config", json = true) String json) {
+        @JsonProperty("replicas") int replicas,
+        @JsonProperty("placement_cluster") @Nullable String placementCluster,
+        @JsonProperty("placement_tags") List<String> placementTags,
+        @JsonProperty("subjects") List<String> subjects,
+        @JsonProperty("storage") String storage,
+        @JsonProperty("retention") String retention,
+        @JsonProperty("config") @Key(json = true) String json) {
     /** The digits that fit into a number. */
     private static final int LONGEST = 18;
 

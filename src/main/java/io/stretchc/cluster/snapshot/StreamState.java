@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
@@ -18,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * list reported by a server with a copy; empty if no server that answered has a copy
  */
 public record StreamState(
-        String account,
-        String name,
+        @JsonProperty("account") String account,
+        @JsonProperty("name") String name,
         StreamConfig config,
-        List<Member> members,
-        List<ConsumerState> consumers,
-        @Key(passing = true) Now now) {
+        @JsonProperty("members") List<Member> members,
+        @JsonProperty("consumers") List<ConsumerState> consumers,
+        @JsonProperty("now") @Key(passing = true) Now now) {
     private static final Pattern HOLES = Pattern.compile(
             "\"max_msgs_per_subject\":[1-9]|\"allow_msg_ttl\":true|\"subject_delete_marker_ttl\":[1-9]");
 
@@ -152,12 +153,12 @@ public record StreamState(
      * @param changing what the change of its members waits for, as its leader says; null if none is under way (from 2.15 on)
      */
     public record Now(
-            @Nullable Boolean listed,
-            @Nullable ServerName leader,
-            List<Copy> copies,
-            @Nullable String refused,
-            @Key(optional = true) List<Origin> origins,
-            @Nullable String changing) {
+            @JsonProperty("listed") @Nullable Boolean listed,
+            @JsonProperty("leader") @Nullable ServerName leader,
+            @JsonProperty("copies") List<Copy> copies,
+            @JsonProperty("refused") @Nullable String refused,
+            @JsonProperty("origins") @Key(optional = true) List<Origin> origins,
+            @JsonProperty("changing") @Nullable String changing) {
         public Now {
             copies = InOrder.of(copies, COPIES);
             origins = InOrder.of(origins, ORIGINS);
@@ -187,10 +188,10 @@ public record StreamState(
      * @param error the error that it answered, or null
      */
     public record Origin(
-            String name,
-            long lag,
-            @Key("heard_ns") @Nullable Duration heard,
-            @Nullable String error) {
+            @JsonProperty("name") String name,
+            @JsonProperty("lag") long lag,
+            @JsonProperty("heard_ns") @Nullable Duration heard,
+            @JsonProperty("error") @Nullable String error) {
         /** A leader hears of an origin every few seconds, and asks again by itself after 10 s of silence. */
         private static final Duration SILENCE = Duration.ofSeconds(15);
 
@@ -220,5 +221,10 @@ public record StreamState(
     }
 
     /** The copy of one server, as that server reports it. */
-    public record Copy(ServerName server, long messages, long bytes, long firstSequence, long lastSequence) {}
+    public record Copy(
+            @JsonProperty("server") ServerName server,
+            @JsonProperty("messages") long messages,
+            @JsonProperty("bytes") long bytes,
+            @JsonProperty("first_sequence") long firstSequence,
+            @JsonProperty("last_sequence") long lastSequence) {}
 }

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,16 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param splitBrain null unless partitions have diverged; everything else then describes one side
  */
 public record ClusterStatus(
-        String cluster,
-        ClusterState state,
-        String headline,
-        MetaStatus meta,
-        List<SiteStatus> sites,
-        List<ServerStatus> servers,
-        int streams,
-        int undeclaredStreams,
-        List<Problem> troubles,
-        List<Problem> faults,
-        List<String> warnings,
-        List<NextStep> next,
-        @Nullable SplitBrain splitBrain) {}
+        @JsonProperty("cluster") String cluster,
+        @JsonProperty("state") ClusterState state,
+        @JsonProperty("headline") String headline,
+        @JsonProperty("meta") MetaStatus meta,
+        @JsonProperty("sites") List<SiteStatus> sites,
+        @JsonProperty("servers") List<ServerStatus> servers,
+        @JsonProperty("streams") int streams,
+        @JsonProperty("undeclared_streams") int undeclaredStreams,
+        @JsonProperty("troubles") List<Problem> troubles,
+        @JsonProperty("faults") List<Problem> faults,
+        @JsonProperty("warnings") List<String> warnings,
+        @JsonProperty("next") List<NextStep> next,
+        @JsonProperty("split_brain") @Nullable SplitBrain splitBrain) {}

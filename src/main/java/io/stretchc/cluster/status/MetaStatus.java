@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -29,17 +30,17 @@ import org.jspecify.annotations.Nullable;
  * @param behind members that answer but do not keep up with the leader
  */
 public record MetaStatus(
-        @Nullable ServerName leader,
-        int size,
-        int needed,
-        int natural,
-        int live,
-        int margin,
-        boolean rescue,
-        boolean isolated,
-        List<String> unknown,
-        List<ServerName> leftOut,
-        List<ServerName> behind) {
+        @JsonProperty("leader") @Nullable ServerName leader,
+        @JsonProperty("size") int size,
+        @JsonProperty("needed") int needed,
+        @JsonProperty("natural") int natural,
+        @JsonProperty("live") int live,
+        @JsonProperty("margin") int margin,
+        @JsonProperty("rescue") boolean rescue,
+        @JsonProperty("isolated") boolean isolated,
+        @JsonProperty("unknown") List<String> unknown,
+        @JsonProperty("left_out") List<ServerName> leftOut,
+        @JsonProperty("behind") List<ServerName> behind) {
     /** The meta group as it was seen. */
     static MetaStatus of(Evidence e, List<Problem> troubles) {
         MetaGroup group = e.now().meta();

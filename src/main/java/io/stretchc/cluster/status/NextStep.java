@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,4 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param text a sentence that says when and why
  * @param command the command line to type; null for a step that a person does elsewhere
  */
-public record NextStep(String text, @Nullable String command) {}
+public record NextStep(
+        @JsonProperty("text") String text,
+        @JsonProperty("command") @Nullable String command) {}

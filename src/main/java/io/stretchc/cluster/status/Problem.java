@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +14,12 @@ import java.util.function.Predicate;
  * @param text a sentence with the numbers
  * @param servers the servers concerned
  */
-public record Problem(String account, String stream, ProblemKind reason, String text, List<ServerName> servers)
+public record Problem(
+        @JsonProperty("account") String account,
+        @JsonProperty("stream") String stream,
+        @JsonProperty("reason") ProblemKind reason,
+        @JsonProperty("text") String text,
+        @JsonProperty("servers") List<ServerName> servers)
         implements Comparable<Problem> {
     private static final Comparator<Problem> ORDER = Comparator.comparing(Problem::reason)
             .thenComparing(Problem::account)

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -26,21 +27,21 @@ import org.jspecify.annotations.Nullable;
  * @param seen the server as it was seen; null if it does not answer
  */
 public record ServerStatus(
-        ServerName name,
-        @Nullable Role role,
-        @Nullable SiteName site,
-        boolean answers,
-        boolean cutOff,
-        boolean unheard,
-        @Nullable ServerVersion version,
-        ServerState.@Nullable JetStream jetstream,
-        boolean metaLeader,
-        @Nullable Boolean metaMember,
-        int copies,
-        int leads,
-        List<String> tagsLacking,
-        List<String> tagsBeyond,
-        @Nullable ServerState seen) {
+        @JsonProperty("name") ServerName name,
+        @JsonProperty("role") @Nullable Role role,
+        @JsonProperty("site") @Nullable SiteName site,
+        @JsonProperty("answers") boolean answers,
+        @JsonProperty("cut_off") boolean cutOff,
+        @JsonProperty("unheard") boolean unheard,
+        @JsonProperty("version") @Nullable ServerVersion version,
+        @JsonProperty("jetstream") ServerState.@Nullable JetStream jetstream,
+        @JsonProperty("meta_leader") boolean metaLeader,
+        @JsonProperty("meta_member") @Nullable Boolean metaMember,
+        @JsonProperty("copies") int copies,
+        @JsonProperty("leads") int leads,
+        @JsonProperty("tags_lacking") List<String> tagsLacking,
+        @JsonProperty("tags_beyond") List<String> tagsBeyond,
+        @JsonProperty("seen") @Nullable ServerState seen) {
     /** When it was started, as RFC 3339; null if it does not answer. */
     public @Nullable String started() {
         return seen == null ? null : seen.now().started();

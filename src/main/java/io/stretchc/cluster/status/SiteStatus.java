@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.SiteName;
 
 /**
@@ -11,7 +12,13 @@ import io.stretchc.language.topology.SiteName;
  * @param cutOff number of servers of the site that accept connections but are not reachable through the cluster
  * @param preferred whether the meta leader belongs here while everything is healthy
  */
-public record SiteStatus(SiteName name, int expected, int answering, int reserves, int cutOff, boolean preferred) {
+public record SiteStatus(
+        @JsonProperty("name") SiteName name,
+        @JsonProperty("expected") int expected,
+        @JsonProperty("answering") int answering,
+        @JsonProperty("reserves") int reserves,
+        @JsonProperty("cut_off") int cutOff,
+        @JsonProperty("preferred") boolean preferred) {
     /** Returns whether the site is alive but cut off: no server answers, but some accept connections. */
     public boolean apart() {
         return silent() && cutOff > 0;

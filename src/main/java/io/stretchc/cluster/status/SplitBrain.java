@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
@@ -11,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param streams the streams that accept writes on more than one side, as {@code ACCOUNT/NAME}
  */
-public record SplitBrain(List<Side> sides, List<String> streams) {
+public record SplitBrain(
+        @JsonProperty("sides") List<Side> sides,
+        @JsonProperty("streams") List<String> streams) {
     private static final int MOST_STREAMS_NAMED = 3;
 
     /**
@@ -20,7 +23,10 @@ public record SplitBrain(List<Side> sides, List<String> streams) {
      * @param metaLeader null if this side has no meta leader with a quorum
      * @param lost whether another side has failed over from this one
      */
-    public record Side(List<Server> servers, @Nullable ServerName metaLeader, boolean lost) {
+    public record Side(
+            @JsonProperty("servers") List<Server> servers,
+            @JsonProperty("meta_leader") @Nullable ServerName metaLeader,
+            @JsonProperty("lost") boolean lost) {
         private String names() {
             return servers.stream()
                     .map(s -> Quote.of(s.name()) + (s.standIn() ? " (stand-in)" : ""))
@@ -34,10 +40,10 @@ public record SplitBrain(List<Side> sides, List<String> streams) {
      * @param host null for a standby server, and for one that the topology does not declare; the same for its store
      */
     public record Server(
-            ServerName name,
-            boolean standIn,
-            @Nullable String host,
-            @Nullable String store) {
+            @JsonProperty("name") ServerName name,
+            @JsonProperty("stand_in") boolean standIn,
+            @JsonProperty("host") @Nullable String host,
+            @JsonProperty("store") @Nullable String store) {
         private String location() {
             return host == null || store == null
                     ? Quote.of(name)

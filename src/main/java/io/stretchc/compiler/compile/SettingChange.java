@@ -1,8 +1,8 @@
 package io.stretchc.compiler.compile;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.conf.Numbers;
 import io.stretchc.language.diag.Quote;
-import io.stretchc.platform.json.Key;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -16,7 +16,11 @@ import java.util.regex.Pattern;
  * @param after the new value, of a list only what is new in it; empty if there is none, or if it is a block
  */
 public record SettingChange(
-        String name, String kind, @Key("change") How how, String before, String after) {
+        @JsonProperty("name") String name,
+        @JsonProperty("kind") String kind,
+        @JsonProperty("change") How how,
+        @JsonProperty("before") String before,
+        @JsonProperty("after") String after) {
     private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,17}");
     private static final Pattern SIZE =
             Pattern.compile("(max_(memory|file)(_store)?|max_payload|max_pending|max_bytes|max_msg_size)$");
@@ -66,12 +70,17 @@ public record SettingChange(
 
     /** What became of a setting. */
     public enum How {
+        @JsonProperty("added")
         ADDED,
+        @JsonProperty("removed")
         REMOVED,
         /** A number that is greater now. */
+        @JsonProperty("raised")
         RAISED,
         /** A number that is smaller now. */
+        @JsonProperty("lowered")
         LOWERED,
+        @JsonProperty("changed")
         CHANGED;
 
         /** It in a sentence. */

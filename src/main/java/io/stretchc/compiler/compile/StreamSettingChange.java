@@ -1,5 +1,6 @@
 package io.stretchc.compiler.compile;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.language.diag.Quote;
@@ -18,9 +19,9 @@ import java.util.stream.Collectors;
  * @param after the new value as JSON; empty if the setting is removed
  */
 public record StreamSettingChange(
-        String setting,
-        @Key(mayBeEmpty = true) String before,
-        @Key(mayBeEmpty = true) String after) {
+        @JsonProperty("setting") String setting,
+        @JsonProperty("before") @Key(mayBeEmpty = true) String before,
+        @JsonProperty("after") @Key(mayBeEmpty = true) String after) {
     private static final List<String> BLOCKS =
             List.of(StreamRequest.MIRROR, StreamSettings.SOURCES, "republish", "subject_transform");
 

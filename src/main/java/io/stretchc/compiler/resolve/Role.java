@@ -1,12 +1,17 @@
 package io.stretchc.compiler.resolve;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 
 /** The purpose of a server, and so the directory of its configuration. */
 public enum Role {
+    @JsonProperty("server")
     SERVER,
+    @JsonProperty("arbiter")
     ARBITER,
+    @JsonProperty("stand_in")
     STAND_IN,
+    @JsonProperty("replacement")
     REPLACEMENT;
 
     /** It in a sentence. */

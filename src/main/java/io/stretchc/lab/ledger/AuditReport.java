@@ -1,5 +1,6 @@
 package io.stretchc.lab.ledger;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
@@ -14,10 +15,13 @@ public record AuditReport(
     /** The verdict. */
     public enum Verdict {
         /** Every stream was read, and no broken promise was found. */
+        @JsonProperty("kept")
         KEPT,
         /** A promise is broken. */
+        @JsonProperty("broken")
         BROKEN,
         /** No broken promise was found, but a stream could not be read. */
+        @JsonProperty("open")
         OPEN
     }
 

@@ -1,6 +1,6 @@
 package io.stretchc.lab.ledger;
 
-import io.stretchc.platform.json.Key;
+import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * A copy that differs from the leader's: at some sequence it has another message, or only one of the two has a message.
@@ -12,11 +12,11 @@ import io.stretchc.platform.json.Key;
  * @param sequences number of sequences that differ
  */
 public record Divergence(
-        String server,
-        @Key("first_sequence") long sequence,
-        @Key("leader_has") String atLeader,
-        @Key("server_has") String atServer,
-        long sequences) {
+        @JsonProperty("server") String server,
+        @JsonProperty("first_sequence") long sequence,
+        @JsonProperty("leader_has") String atLeader,
+        @JsonProperty("server_has") String atServer,
+        @JsonProperty("sequences") long sequences) {
     Divergence with(long number) {
         return new Divergence(server, sequence, atLeader, atServer, number);
     }

@@ -1,5 +1,6 @@
 package io.stretchc.lab.ledger;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.Key;
 import java.time.Instant;
 import java.util.List;
@@ -14,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param cluster cluster of the server that the load was connected to; empty if its name is unknown
  */
 public record Header(
-        String run,
-        Instant started,
-        String account,
-        @Key(optional = true) String cluster,
-        List<Stream> streams,
-        List<Writer> writers) {
+        @JsonProperty("run") String run,
+        @JsonProperty("started") Instant started,
+        @JsonProperty("account") String account,
+        @JsonProperty("cluster") @Key(optional = true) String cluster,
+        @JsonProperty("streams") List<Stream> streams,
+        @JsonProperty("writers") List<Writer> writers) {
     /** More subjects than any load has; a ledger that was edited must not take all memory. */
     private static final int MOST_KEYS = 1 << 16;
 
@@ -33,17 +34,20 @@ public record Header(
      *     nothing
      */
     public record Stream(
-            String name,
-            StreamKind kind,
-            int replicas,
-            int keys,
-            @Nullable String consumer,
-            boolean limited) {
+            @JsonProperty("name") String name,
+            @JsonProperty("kind") StreamKind kind,
+            @JsonProperty("replicas") int replicas,
+            @JsonProperty("keys") int keys,
+            @JsonProperty("consumer") @Nullable String consumer,
+            @JsonProperty("limited") boolean limited) {
         public Stream {
             keys = Math.min(keys, MOST_KEYS);
         }
     }
 
     /** A writer: it sends to one stream, from one site. */
-    public record Writer(String id, String site, String stream) {}
+    public record Writer(
+            @JsonProperty("id") String id,
+            @JsonProperty("site") String site,
+            @JsonProperty("stream") String stream) {}
 }

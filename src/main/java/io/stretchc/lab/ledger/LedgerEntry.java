@@ -1,5 +1,7 @@
 package io.stretchc.lab.ledger;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.platform.json.Key;
 
 /** An event of a run. Its time {@code at} is in nanoseconds on the run's own steady clock. */
@@ -15,51 +17,77 @@ public sealed interface LedgerEntry {
     }
 
     /** A message is about to be sent, for the first time or again with the same {@code Nats-Msg-Id}. */
-    record Attempt(long at, String writer, @Key("n") long counter) implements Sent {}
+    @JsonTypeName("attempt")
+    record Attempt(
+            @JsonProperty("at") long at,
+            @JsonProperty("writer") String writer,
+            @JsonProperty("n") long counter) implements Sent {}
 
     /**
      * The stream has acknowledged a message.
      *
      * @param duplicate whether the stream says that it had it already
      */
+    @JsonTypeName("ack")
     record Ack(
-            long at,
-            String writer,
-            @Key("n") long counter,
-            String stream,
-            @Key("seq") long sequence,
-            @Key(optional = true) boolean duplicate)
+            @JsonProperty("at") long at,
+            @JsonProperty("writer") String writer,
+            @JsonProperty("n") long counter,
+            @JsonProperty("stream") String stream,
+            @JsonProperty("seq") long sequence,
+            @JsonProperty("duplicate") @Key(optional = true) boolean duplicate)
             implements Sent {}
 
     /** No answer came in time; the message may be stored now or later. */
-    record Timeout(long at, String writer, @Key("n") long counter) implements Sent {}
+    @JsonTypeName("timeout")
+    record Timeout(
+            @JsonProperty("at") long at,
+            @JsonProperty("writer") String writer,
+            @JsonProperty("n") long counter) implements Sent {}
 
     /** The message was refused: no server listens (503), the stream reports an error, or there is no connection. */
-    record Refused(long at, String writer, @Key("n") long counter, String reason) implements Sent {}
+    @JsonTypeName("refused")
+    record Refused(
+            @JsonProperty("at") long at,
+            @JsonProperty("writer") String writer,
+            @JsonProperty("n") long counter,
+            @JsonProperty("reason") String reason)
+            implements Sent {}
 
     /** A consumer received a message and acknowledges it. */
+    @JsonTypeName("taken")
     record Taken(
-            long at,
-            String writer,
-            @Key("n") long counter,
-            String stream,
-            String consumer,
-            @Key("seq") long sequence) implements LedgerEntry {}
+            @JsonProperty("at") long at,
+            @JsonProperty("writer") String writer,
+            @JsonProperty("n") long counter,
+            @JsonProperty("stream") String stream,
+            @JsonProperty("consumer") String consumer,
+            @JsonProperty("seq") long sequence)
+            implements LedgerEntry {}
 
     /** The server reports that a consumer has acknowledged everything up to this sequence of the stream. */
+    @JsonTypeName("floor")
     record Floor(
-            long at,
-            String stream,
-            String consumer,
-            @Key("seq") long sequence) implements LedgerEntry {}
+            @JsonProperty("at") long at,
+            @JsonProperty("stream") String stream,
+            @JsonProperty("consumer") String consumer,
+            @JsonProperty("seq") long sequence)
+            implements LedgerEntry {}
 
     /**
      * The writers of a site connected to a server.
      *
      * @param home whether the server is in their own site
      */
-    record Moved(long at, String site, String server, boolean home) implements LedgerEntry {}
+    @JsonTypeName("moved")
+    record Moved(
+            @JsonProperty("at") long at,
+            @JsonProperty("site") String site,
+            @JsonProperty("server") String server,
+            @JsonProperty("home") boolean home)
+            implements LedgerEntry {}
 
     /** The run ended normally. Without this entry, the ledger was cut off. */
-    record End(long at) implements LedgerEntry {}
+    @JsonTypeName("end")
+    record End(@JsonProperty("at") long at) implements LedgerEntry {}
 }

@@ -1,6 +1,6 @@
 package io.stretchc.lab.ledger;
 
-import io.stretchc.platform.json.Key;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -53,20 +53,20 @@ public record StreamAudit(
      * @param foreign read, but not from this run
      */
     public record Counts(
-            long attempts,
-            long messages,
-            long acked,
-            long ok,
-            long recovered,
-            long unknown,
-            long refused,
-            long overwritten,
-            long taken,
-            @Key("cannot_tell") long untold,
-            @Key("beyond_ledger") long beyond,
-            long foreign,
-            long timeouts,
-            long refusals) {}
+            @JsonProperty("attempts") long attempts,
+            @JsonProperty("messages") long messages,
+            @JsonProperty("acked") long acked,
+            @JsonProperty("ok") long ok,
+            @JsonProperty("recovered") long recovered,
+            @JsonProperty("unknown") long unknown,
+            @JsonProperty("refused") long refused,
+            @JsonProperty("overwritten") long overwritten,
+            @JsonProperty("taken") long taken,
+            @JsonProperty("cannot_tell") long untold,
+            @JsonProperty("beyond_ledger") long beyond,
+            @JsonProperty("foreign") long foreign,
+            @JsonProperty("timeouts") long timeouts,
+            @JsonProperty("refusals") long refusals) {}
 
     /** The number of lost acknowledged messages: the RPO in messages. */
     public long lostMessages() {

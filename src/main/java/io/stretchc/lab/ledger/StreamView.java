@@ -1,5 +1,6 @@
 package io.stretchc.lab.ledger;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
@@ -12,13 +13,21 @@ import java.util.List;
  * @param back when the last such outage ended; a stream may come back and go away once more
  */
 public record StreamView(
-        String name, long acked, List<Integer> acks, List<Integer> failures, Outage outage, long back) {
+        @JsonProperty("name") String name,
+        @JsonProperty("acked") long acked,
+        @JsonProperty("acks") List<Integer> acks,
+        @JsonProperty("failures") List<Integer> failures,
+        @JsonProperty("outage") Outage outage,
+        @JsonProperty("back") long back) {
     /**
      * A time in which nothing was acknowledged, in nanoseconds since the load began.
      *
      * @param ended whether an ack ended it; otherwise the load ended first
      */
-    public record Outage(long from, long to, boolean ended) {
+    public record Outage(
+            @JsonProperty("from") long from,
+            @JsonProperty("to") long to,
+            @JsonProperty("ended") boolean ended) {
         /** The duration. */
         public long nanos() {
             return to - from;

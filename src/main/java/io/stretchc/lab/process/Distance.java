@@ -1,6 +1,6 @@
 package io.stretchc.lab.process;
 
-import io.stretchc.platform.json.Key;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigDecimal;
 import java.time.Duration;
 
@@ -12,9 +12,9 @@ import java.time.Duration;
  * @param loss the percentage of packets that never arrive
  */
 public record Distance(
-        @Key("delay_ms") Duration delay,
-        @Key("jitter_ms") Duration jitter,
-        @Key("loss_percent") double loss) {
+        @JsonProperty("delay_ms") Duration delay,
+        @JsonProperty("jitter_ms") Duration jitter,
+        @JsonProperty("loss_percent") double loss) {
     private static final Duration LONGEST = Duration.ofMillis(300);
     private static final double MOST_LOSS = 10;
 

@@ -1,5 +1,6 @@
 package io.stretchc.lab.process;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -21,19 +22,19 @@ import org.jspecify.annotations.Nullable;
  * @param namespace the network namespace that it runs in; null on the loopback interface
  */
 public record LabServer(
-        ServerName name,
-        Role role,
-        String cluster,
-        @Nullable SiteName site,
-        ServerVersion version,
-        Path binary,
-        Path configuration,
-        Path store,
-        Path log,
-        String host,
-        int client,
-        List<Integer> ports,
-        @Nullable String namespace) {
+        @JsonProperty("name") ServerName name,
+        @JsonProperty("role") Role role,
+        @JsonProperty("cluster") String cluster,
+        @JsonProperty("site") @Nullable SiteName site,
+        @JsonProperty("version") ServerVersion version,
+        @JsonProperty("binary") Path binary,
+        @JsonProperty("configuration") Path configuration,
+        @JsonProperty("store") Path store,
+        @JsonProperty("log") Path log,
+        @JsonProperty("host") String host,
+        @JsonProperty("client") int client,
+        @JsonProperty("ports") List<Integer> ports,
+        @JsonProperty("namespace") @Nullable String namespace) {
     /** Returns the command that runs it. Its process, and no other, has exactly these arguments. */
     List<String> command() {
         return List.of(binary.toString(), "-c", configuration.toString());

@@ -1,5 +1,6 @@
 package io.stretchc.lab.process;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,17 +21,17 @@ import org.jspecify.annotations.Nullable;
  * @param cuts pairs of servers, by {@link LabServer#label}, that cannot reach each other
  */
 public record LabState(
-        LabName name,
-        Path topology,
-        String digest,
-        String password,
-        String leafKey,
-        List<String> variables,
-        @Nullable String network,
-        @Nullable Distance distance,
-        List<Cluster> clusters,
-        List<LabServer> servers,
-        List<List<String>> cuts) {
+        @JsonProperty("name") LabName name,
+        @JsonProperty("topology") Path topology,
+        @JsonProperty("digest") String digest,
+        @JsonProperty("password") String password,
+        @JsonProperty("leaf_key") String leafKey,
+        @JsonProperty("variables") List<String> variables,
+        @JsonProperty("network") @Nullable String network,
+        @JsonProperty("distance") @Nullable Distance distance,
+        @JsonProperty("clusters") List<Cluster> clusters,
+        @JsonProperty("servers") List<LabServer> servers,
+        @JsonProperty("cuts") List<List<String>> cuts) {
     /**
      * The users of a cluster.
      *
@@ -38,7 +39,11 @@ public record LabState(
      * @param system the system account
      * @param accounts the other accounts
      */
-    public record Cluster(String name, String user, String system, List<String> accounts) {
+    public record Cluster(
+            @JsonProperty("name") String name,
+            @JsonProperty("user") String user,
+            @JsonProperty("system") String system,
+            @JsonProperty("accounts") List<String> accounts) {
         /** Returns the lab's user in an account. */
         public String userIn(String account) {
             return LabTopology.userIn(user, account);

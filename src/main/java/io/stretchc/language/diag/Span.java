@@ -1,9 +1,16 @@
 package io.stretchc.language.diag;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /**
  * A range of a source text. Lines and columns count from 1, columns in Unicode code points; the end is exclusive.
  */
-public record Span(int line, int column, int endLine, int endColumn) implements Comparable<Span> {
+public record Span(
+        @JsonProperty("line") int line,
+        @JsonProperty("column") int column,
+        @JsonProperty("end_line") int endLine,
+        @JsonProperty("end_column") int endColumn)
+        implements Comparable<Span> {
     /** The position of a finding about the file as a whole. */
     public static final Span START = new Span(1, 1, 1, 1);
 

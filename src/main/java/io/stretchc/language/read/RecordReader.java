@@ -104,7 +104,7 @@ final class RecordReader {
         Class<?> items = list && component.getGenericType() instanceof ParameterizedType generic
                 ? (Class<?>) generic.getActualTypeArguments()[0]
                 : null;
-        return new Part(JsonResult.snake(component.getName()), component.getType(), items);
+        return new Part(JsonResult.key(component), component.getType(), items);
     }
 
     /**

@@ -1,13 +1,19 @@
 package io.stretchc.language.topology;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+
 /** A reference to a password; never the plain text. */
 public sealed interface Password {
     /** A password in an environment variable of the server process. */
-    record Environment(String variable) implements Password {}
+    @JsonTypeName("environment")
+    record Environment(@JsonProperty("variable") String variable) implements Password {}
 
     /** A password in a file that the server includes. */
-    record IncludedFile(String path) implements Password {}
+    @JsonTypeName("included_file")
+    record IncludedFile(@JsonProperty("path") String path) implements Password {}
 
     /** A bcrypt hash: it need not be hidden, but the password must still be strong. */
-    record Bcrypt(String hash) implements Password {}
+    @JsonTypeName("bcrypt")
+    record Bcrypt(@JsonProperty("hash") String hash) implements Password {}
 }

@@ -1,5 +1,6 @@
 package io.stretchc.language.topology;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,4 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param fallbacks placements to fall back to, in this order
  */
 public record Placement(
-        PlacementName name, List<String> tags, @Nullable SiteName preferredSite, List<PlacementName> fallbacks) {}
+        @JsonProperty("name") PlacementName name,
+        @JsonProperty("tags") List<String> tags,
+        @JsonProperty("preferred_site") @Nullable SiteName preferredSite,
+        @JsonProperty("fallbacks") List<PlacementName> fallbacks) {}

@@ -1,5 +1,6 @@
 package io.stretchc.language.topology;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,4 +8,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param perSite how many of each site; all when null
  */
-public record RouteSeeds(@Nullable Integer perSite) {}
+public record RouteSeeds(@JsonProperty("per_site") @Nullable Integer perSite) {}

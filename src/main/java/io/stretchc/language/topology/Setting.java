@@ -1,24 +1,31 @@
 package io.stretchc.language.topology;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A free-form setting of nats-server, as the author of the topology wrote it. */
 public sealed interface Setting {
     /** A text. */
-    record Text(String value) implements Setting {}
+    @JsonTypeName("text")
+    record Text(@JsonProperty("value") String value) implements Setting {}
 
     /** A number or boolean, exactly as written. */
-    record Literal(String value) implements Setting {}
+    @JsonTypeName("literal")
+    record Literal(@JsonProperty("value") String value) implements Setting {}
 
     /** A reference to an environment variable of the server; the way to give a secret. */
-    record Variable(String name) implements Setting {}
+    @JsonTypeName("variable")
+    record Variable(@JsonProperty("name") String name) implements Setting {}
 
     /** A list. */
-    record Many(List<Setting> items) implements Setting {}
+    @JsonTypeName("many")
+    record Many(@JsonProperty("items") List<Setting> items) implements Setting {}
 
     /** A block of named settings in the order of the topology. */
-    record Block(List<Named> entries) implements Setting {
+    @JsonTypeName("block")
+    record Block(@JsonProperty("entries") List<Named> entries) implements Setting {
         /** No settings. */
         public static final Block EMPTY = new Block(List.of());
 
@@ -56,5 +63,7 @@ public sealed interface Setting {
     }
 
     /** A name with its value. */
-    record Named(String name, Setting value) {}
+    record Named(
+            @JsonProperty("name") String name,
+            @JsonProperty("value") Setting value) {}
 }

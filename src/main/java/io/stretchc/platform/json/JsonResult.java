@@ -1,5 +1,7 @@
 package io.stretchc.platform.json;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.IOException;
@@ -73,15 +75,16 @@ public final class JsonResult {
         return object;
     }
 
-    /** The key of a component in files and results. */
+    /** Returns the key under which a record component is stored. It is declared, so that a rename cannot change a file. */
     public static String key(RecordComponent component) {
-        Key key = component.getAnnotation(Key.class);
-        return key != null && !key.value().isEmpty() ? key.value() : snake(component.getName());
+        JsonProperty property = component.getAccessor().getAnnotation(JsonProperty.class);
+        return property != null ? property.value() : snake(component.getName());
     }
 
-    /** The word that tells a record in files from the others of its sealed type: the name of its class. */
+    /** Returns the declared name that tells a stored record from the other records of its sealed type. */
     public static String kind(Class<?> record) {
-        return snake(record.getSimpleName());
+        JsonTypeName name = record.getAnnotation(JsonTypeName.class);
+        return name != null ? name.value() : snake(record.getSimpleName());
     }
 
     /** A name of Java as a key. */
@@ -140,8 +143,17 @@ public final class JsonResult {
         }
     }
 
-    /** A value as one word or text: constants of enums in lower case. */
+    /** Returns the text of a value; for an enum constant, its declared wire name. */
     public static String word(Object value) {
-        return value instanceof Enum<?> word ? word.name().toLowerCase(Locale.ROOT) : value.toString();
+        if (!(value instanceof Enum<?> constant)) {
+            return value.toString();
+        }
+        try {
+            JsonProperty property =
+                    constant.getDeclaringClass().getField(constant.name()).getAnnotation(JsonProperty.class);
+            return property != null ? property.value() : constant.name().toLowerCase(Locale.ROOT);
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException("an enum constant is a public field", e);
+        }
     }
 }

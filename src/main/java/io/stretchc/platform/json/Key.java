@@ -6,14 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * How a component of a record is written in files, if it differs from the default: the key is the component's name in lower
- * case. A time that is not in seconds has a key that ends in its unit, {@code _ms} or {@code _ns}.
+ * Constraints on how a record component is stored. Its key is declared with {@code @JsonProperty}; a duration that is
+ * not in seconds has a key that ends in {@code _ms} or {@code _ns}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Key {
-    /** The key; empty for the component's name. */
-    String value() default "";
 
     /** Whether the key is left out when there is no value, or it is zero or false. */
     boolean optional() default false;

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
@@ -7,17 +8,26 @@ import java.util.List;
  *
  * @param why the reason, as a sentence
  */
-public record ConsumerLoss(String account, String stream, List<String> consumers, Fate fate, String why) {
+public record ConsumerLoss(
+        @JsonProperty("account") String account,
+        @JsonProperty("stream") String stream,
+        @JsonProperty("consumers") List<String> consumers,
+        @JsonProperty("fate") Fate fate,
+        @JsonProperty("why") String why) {
 
     /** What becomes of a consumer's position. */
     public enum Fate {
         /** It starts anew: what it had acknowledged may be delivered again. */
+        @JsonProperty("lost")
         LOST,
         /** It is restored with its stream, at the position that the backup has. */
+        @JsonProperty("goes_back")
         GOES_BACK,
         /** A copy that answers has it, and goes with the stream. */
+        @JsonProperty("kept")
         KEPT,
         /** It delivers nothing until its servers are back, with its position. */
+        @JsonProperty("waits")
         WAITS
     }
 }

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.StreamSpec;
@@ -12,7 +13,8 @@ import java.util.List;
  * The settings of a stream that the previous topology declared and the new one omits. A plan returns them to their defaults,
  * whereas it leaves alone what neither topology declares.
  */
-public record DroppedSettings(StreamId stream, List<String> settings) {
+public record DroppedSettings(
+        StreamId stream, @JsonProperty("settings") List<String> settings) {
     /** Finds them for all streams that both topologies declare. */
     public static List<DroppedSettings> between(ResolvedTopology before, ResolvedTopology after) {
         var previous = new HashMap<StreamId, StreamSpec>();

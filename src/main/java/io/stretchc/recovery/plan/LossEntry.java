@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import io.stretchc.recovery.steps.Backup;
@@ -19,15 +20,19 @@ import org.jspecify.annotations.Nullable;
  * @param deleted the messages that a change of its settings deletes; null for every other entry
  */
 public record LossEntry(
-        String account,
-        String stream,
-        Fate fate,
-        @Key(mayBeEmpty = true) List<ServerName> survivors,
-        long messages,
-        long lastSequence,
-        @Key(mayBeEmpty = true) String why,
-        @Key(optional = true) @Nullable Backup backup,
-        @Key(optional = true) @Nullable Deletion deleted) {
+        @JsonProperty("account") String account,
+        @JsonProperty("stream") String stream,
+        @JsonProperty("fate") Fate fate,
+        @JsonProperty("survivors") @Key(mayBeEmpty = true) List<ServerName> survivors,
+        @JsonProperty("messages") long messages,
+        @JsonProperty("last_sequence") long lastSequence,
+        @JsonProperty("why") @Key(mayBeEmpty = true) String why,
+
+        @JsonProperty("backup") @Key(optional = true) @Nullable
+        Backup backup,
+
+        @JsonProperty("deleted") @Key(optional = true) @Nullable
+        Deletion deleted) {
     /** An entry for a stream of which the plan itself deletes no message. */
     public LossEntry(
             String account,
@@ -46,7 +51,9 @@ public record LossEntry(
      *
      * @param upperBound whether the number is only the most that can be deleted
      */
-    public record Deletion(long messages, boolean upperBound) {}
+    public record Deletion(
+            @JsonProperty("messages") long messages,
+            @JsonProperty("upper_bound") boolean upperBound) {}
 
     /** An entry for a stream of which no server that answers has a copy. */
     static LossEntry gone(StreamId stream, int replicas, String why) {
@@ -76,22 +83,31 @@ public record LossEntry(
     /** The fates of a stream's copies. */
     public enum Fate {
         /** A majority is alive: no acknowledged message is lost. */
+        @JsonProperty("majority_alive")
         MAJORITY_ALIVE,
         /** More than one copy is alive, but no majority: what the lost majority acknowledged without the survivors may be lost. */
+        @JsonProperty("minority_alive")
         MINORITY_ALIVE,
         /** One copy is alive: messages that it did not have yet may be lost. */
+        @JsonProperty("one_copy_alive")
         ONE_COPY_ALIVE,
         /** No copy is alive: the whole stream is lost, unless there is a backup. */
+        @JsonProperty("none_alive")
         NONE_ALIVE,
         /** The stream has a single replica, which is alive. */
+        @JsonProperty("single_alive")
         SINGLE_ALIVE,
         /** The stream had a single replica, which is lost with its server. */
+        @JsonProperty("single_lost")
         SINGLE_LOST,
         /** Nothing is lost, but the stream may be in fewer sites than before, and is lost with them. */
+        @JsonProperty("fewer_sites")
         FEWER_SITES,
         /** Nothing is lost, but the stream gets fewer replicas, as the topology declares. */
+        @JsonProperty("fewer_replicas")
         FEWER_REPLICAS,
         /** All replicas are alive, but the stream's new settings make nats-server delete messages. */
+        @JsonProperty("messages_deleted")
         MESSAGES_DELETED;
 
         /** The fate of a stream of which so many members hold a copy and answer. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.diag.Quote;
@@ -17,15 +18,15 @@ import java.util.Objects;
  * @param changes the settings that the server reported and that the plan changes
  */
 public record ObservedConfiguration(
-        ServerName server,
-        @Key(optional = true) String digest,
-        @Key(optional = true) List<ReportedChange> changes) {
+        @JsonProperty("server") ServerName server,
+        @JsonProperty("digest") @Key(optional = true) String digest,
+        @JsonProperty("changes") @Key(optional = true) List<ReportedChange> changes) {
 
     /** A reported setting with its old and new value. A value is empty if the setting is absent or a block. */
     public record ReportedChange(
-            String setting,
-            @Key(mayBeEmpty = true) String before,
-            @Key(mayBeEmpty = true) String after) {
+            @JsonProperty("setting") String setting,
+            @JsonProperty("before") @Key(mayBeEmpty = true) String before,
+            @JsonProperty("after") @Key(mayBeEmpty = true) String after) {
         /** The change with its values as a topology has them, and without secrets. */
         public static ReportedChange of(SettingChange change) {
             return new ReportedChange(

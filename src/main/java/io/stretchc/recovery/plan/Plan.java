@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Key;
@@ -25,17 +26,17 @@ import org.jspecify.annotations.Nullable;
  * @param warnings what to know before approving it
  */
 public record Plan(
-        Scenario scenario,
-        String cluster,
-        ServerVersion version,
-        Source topology,
-        @Key(mayBeEmpty = true) String snapshot,
-        Strategy strategy,
-        @Key(mayBeEmpty = true) List<LossEntry> losses,
-        @Key(optional = true) List<ConsumerLoss> consumers,
-        @Nullable StepId pointOfNoReturn,
-        @Key(mayBeEmpty = true) List<String> warnings,
-        @Key(mayBeEmpty = true) List<Step> steps) {
+        @JsonProperty("scenario") Scenario scenario,
+        @JsonProperty("cluster") String cluster,
+        @JsonProperty("version") ServerVersion version,
+        @JsonProperty("topology") Source topology,
+        @JsonProperty("snapshot") @Key(mayBeEmpty = true) String snapshot,
+        @JsonProperty("strategy") Strategy strategy,
+        @JsonProperty("losses") @Key(mayBeEmpty = true) List<LossEntry> losses,
+        @JsonProperty("consumers") @Key(optional = true) List<ConsumerLoss> consumers,
+        @JsonProperty("point_of_no_return") @Nullable StepId pointOfNoReturn,
+        @JsonProperty("warnings") @Key(mayBeEmpty = true) List<String> warnings,
+        @JsonProperty("steps") @Key(mayBeEmpty = true) List<Step> steps) {
     private static final int SHORT_ID = 12;
 
     /**
@@ -95,5 +96,6 @@ public record Plan(
      * @param hash the hash of its content, without comments and layout
      */
     public record Source(
-            String file, @Key(mayBeEmpty = true) String hash) {}
+            @JsonProperty("file") String file,
+            @JsonProperty("hash") @Key(mayBeEmpty = true) String hash) {}
 }

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -115,8 +117,9 @@ public sealed interface Scenario {
     }
 
     /** A site is gone for good: restore the quorum, remove its members, move streams to what is left. */
+    @JsonTypeName("recover")
     @Said("Recover without {site}, which is gone for good")
-    record Recover(SiteName site) implements Scenario {
+    record Recover(@JsonProperty("site") SiteName site) implements Scenario {
         @Override
         public boolean givesUp() {
             return true;
@@ -129,8 +132,9 @@ public sealed interface Scenario {
     }
 
     /** A site is away for a while: restore the quorum, remove no server, leave streams where they are. */
+    @JsonTypeName("bridge")
     @Said("Bridge the absence of {site}")
-    record Bridge(SiteName site) implements Scenario {
+    record Bridge(@JsonProperty("site") SiteName site) implements Scenario {
         @Override
         public SiteName lost() {
             return site;
@@ -142,7 +146,12 @@ public sealed interface Scenario {
      *
      * @param sameNames whether it comes back under its old names, which were removed; otherwise under new names
      */
-    record Restore(SiteName site, @Key(optional = true) boolean sameNames) implements Scenario {
+    @JsonTypeName("restore")
+    record Restore(
+            @JsonProperty("site") SiteName site,
+
+            @JsonProperty("same_names") @Key(optional = true)
+            boolean sameNames) implements Scenario {
         /** A restore under new names. */
         public Restore(SiteName site) {
             this(site, false);
@@ -169,8 +178,9 @@ public sealed interface Scenario {
     }
 
     /** A site whose absence was bridged comes back with its data, and the reserves that bridged it are removed. */
+    @JsonTypeName("return")
     @Said("Bring {site} back with its data")
-    record Return(SiteName site) implements Scenario {
+    record Return(@JsonProperty("site") SiteName site) implements Scenario {
         @Override
         public boolean keepStores() {
             return true;
@@ -182,7 +192,10 @@ public sealed interface Scenario {
      *
      * @param keepStores whether they start with their old stores; otherwise with empty ones
      */
-    record Readmit(List<ServerName> servers, boolean keepStores) implements Scenario {
+    @JsonTypeName("readmit")
+    record Readmit(
+            @JsonProperty("servers") List<ServerName> servers,
+            @JsonProperty("keep_stores") boolean keepStores) implements Scenario {
         @Override
         public List<String> options() {
             return keepStores ? List.of("--keep-stores") : List.of();
@@ -200,9 +213,13 @@ public sealed interface Scenario {
      * @param server the server that is gone
      * @param by the server that takes its role; null when the planner chooses
      */
+    @JsonTypeName("replace")
     record Replace(
-            ServerName server,
-            @Key(optional = true) @Nullable ServerName by) implements Scenario {
+            @JsonProperty("server") ServerName server,
+
+            @JsonProperty("by") @Key(optional = true) @Nullable
+            ServerName by)
+            implements Scenario {
         @Override
         public List<ServerName> servers() {
             return List.of(server);
@@ -229,8 +246,10 @@ public sealed interface Scenario {
      *
      * @param former those that run, as the topology before declared them
      */
+    @JsonTypeName("purge")
     @Said("Remove every trace of former servers")
-    record Purge(@Key(optional = true) List<Former> former) implements Scenario {
+    record Purge(
+            @JsonProperty("former") @Key(optional = true) List<Former> former) implements Scenario {
         /** A purge that only knows the servers of the topology. */
         public Purge() {
             this(List.of());
@@ -243,7 +262,10 @@ public sealed interface Scenario {
      * @param streams the streams; empty for all
      * @param undo whether streams are brought home
      */
-    record Fallback(@Key(mayBeEmpty = true) List<StreamId> streams, boolean undo) implements Scenario {
+    @JsonTypeName("fallback")
+    record Fallback(
+            @JsonProperty("streams") @Key(mayBeEmpty = true) List<StreamId> streams,
+            @JsonProperty("undo") boolean undo) implements Scenario {
         @Override
         public List<String> options() {
             var options = new ArrayList<String>(undo ? List.of("--undo") : List.of());
@@ -258,16 +280,21 @@ public sealed interface Scenario {
     }
 
     /** Streams and leaders that are elsewhere come home. */
+    @JsonTypeName("home")
     @Said("Bring streams and leaders home")
     record Home() implements Scenario {}
 
     /** Streams whose leader lacks messages that another server has are filled again from that server. */
+    @JsonTypeName("refill")
     @Said("Fill streams again from their fullest copy")
     record Refill() implements Scenario {}
 
     /** All servers are restarted with another release of nats-server, one at a time. */
+    @JsonTypeName("upgrade")
     @Said("Upgrade all servers to nats-server {to}")
-    record Upgrade(ServerVersion to, @Key(optional = true) boolean direct) implements Scenario {
+    record Upgrade(
+            @JsonProperty("to") ServerVersion to,
+            @JsonProperty("direct") @Key(optional = true) boolean direct) implements Scenario {
         @Override
         public List<String> options() {
             return direct ? List.of("--direct", "--to", to.toString()) : List.of("--to", to.toString());
@@ -286,16 +313,24 @@ public sealed interface Scenario {
      * @param observed what the servers that get a new configuration ran when the plan was created
      * @param droppedSettings the settings of streams that only the previous topology declared
      */
+    @JsonTypeName("converge")
     record Converge(
-            @Key(mayBeEmpty = true) List<ServerName> reload,
-            @Key(mayBeEmpty = true) List<ServerName> restart,
-            @Key(optional = true) List<ServerName> reroute,
-            @Key(optional = true) List<ServerName> onlyServers,
-            @Key(optional = true) List<StreamId> onlyStreams,
-            @Key(optional = true) List<Former> former,
-            @Key(optional = true) List<String> settings,
-            @Key(optional = true) List<ObservedConfiguration> observed,
-            @Key(optional = true) List<DroppedSettings> droppedSettings)
+            @JsonProperty("reload") @Key(mayBeEmpty = true) List<ServerName> reload,
+            @JsonProperty("restart") @Key(mayBeEmpty = true) List<ServerName> restart,
+            @JsonProperty("reroute") @Key(optional = true) List<ServerName> reroute,
+
+            @JsonProperty("only_servers") @Key(optional = true)
+            List<ServerName> onlyServers,
+
+            @JsonProperty("only_streams") @Key(optional = true)
+            List<StreamId> onlyStreams,
+
+            @JsonProperty("former") @Key(optional = true) List<Former> former,
+            @JsonProperty("settings") @Key(optional = true) List<String> settings,
+            @JsonProperty("observed") @Key(optional = true) List<ObservedConfiguration> observed,
+
+            @JsonProperty("dropped_settings") @Key(optional = true)
+            List<DroppedSettings> droppedSettings)
             implements Scenario {
         /** A change that replaces the configurations of its servers, whatever they run by then. */
         public Converge(
@@ -371,8 +406,9 @@ public sealed interface Scenario {
     }
 
     /** Servers are relieved, so that they can be stopped together. */
+    @JsonTypeName("evacuate")
     @Said("Evacuate {servers}")
-    record Evacuate(List<ServerName> servers) implements Scenario {
+    record Evacuate(@JsonProperty("servers") List<ServerName> servers) implements Scenario {
         @Override
         public List<ServerName> relieved() {
             return servers;
@@ -385,12 +421,15 @@ public sealed interface Scenario {
      * @param configuration the text of its configuration
      */
     record Former(
-            ServerName server,
-            Role role,
-            SiteName site,
-            String host,
-            @Key(mayBeEmpty = true) String storeDir,
-            String configuration) {}
+            @JsonProperty("server") ServerName server,
+            @JsonProperty("role") Role role,
+            @JsonProperty("site") SiteName site,
+            @JsonProperty("host") String host,
+
+            @JsonProperty("store_dir") @Key(mayBeEmpty = true)
+            String storeDir,
+
+            @JsonProperty("configuration") String configuration) {}
 
     /** A method for each kind of scenario. */
     interface Visitor<R> {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.Key;
 import io.stretchc.release.Technique;
 import org.jspecify.annotations.Nullable;
@@ -11,5 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param reason the reason for the choice, in sentences
  */
 public record Strategy(
-        @Nullable Technique technique,
-        @Key(mayBeEmpty = true) String reason) {}
+        @JsonProperty("technique") @Nullable Technique technique,
+        @JsonProperty("reason") @Key(mayBeEmpty = true) String reason) {}

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.diag.Quote;
 import io.stretchc.platform.json.Key;
 
@@ -15,16 +16,16 @@ import io.stretchc.platform.json.Key;
  * @param lastSequence the last sequence at that time; messages acknowledged after it are not included
  */
 public record Backup(
-        String path,
+        @JsonProperty("path") String path,
 
-        @Key(value = "hash", prefix = "sha256:", pattern = "[0-9a-f]{64}")
+        @JsonProperty("hash") @Key(prefix = "sha256:", pattern = "[0-9a-f]{64}")
         String sha256,
 
-        @Key(mayBeEmpty = true) String taken,
-        long bytes,
-        int replicas,
-        long messages,
-        long lastSequence) {
+        @JsonProperty("taken") @Key(mayBeEmpty = true) String taken,
+        @JsonProperty("bytes") long bytes,
+        @JsonProperty("replicas") int replicas,
+        @JsonProperty("messages") long messages,
+        @JsonProperty("last_sequence") long lastSequence) {
     /** The backup as part of a sentence. */
     public String sentence() {
         return "the backup " + (taken.isEmpty() ? "" : "of " + taken + " ") + "in "

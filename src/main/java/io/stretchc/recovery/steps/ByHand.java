@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.Key;
 import java.util.List;
 
@@ -10,8 +11,10 @@ import java.util.List;
  * @param expect what to see, or what to do when there is no command
  */
 public record ByHand(
-        @Key(mayBeEmpty = true, pattern = "nats( .*)?") List<String> commands,
-        @Key(mayBeEmpty = true) String expect) {
+        @JsonProperty("commands") @Key(mayBeEmpty = true, pattern = "nats( .*)?")
+        List<String> commands,
+
+        @JsonProperty("expect") @Key(mayBeEmpty = true) String expect) {
     /** A step that no command does. */
     public ByHand(String expect) {
         this(List.of(), expect);

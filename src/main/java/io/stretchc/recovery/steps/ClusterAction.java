@@ -22,6 +22,8 @@ import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Key;
@@ -31,31 +33,37 @@ import org.jspecify.annotations.Nullable;
 /** A change of the meta group, or a look at the whole cluster. */
 public sealed interface ClusterAction extends Action {
     /** Checks which servers answer: one cluster, at most one leader, no server of the lost sites. Changes nothing. */
+    @JsonTypeName("take_census")
     @Traits({COUNTS_SERVERS, WAITS})
     @ByCommands({LIST, REPORT})
     @Said("Count the servers that answer")
-    record TakeCensus(@Key(mayBeEmpty = true) List<SiteName> lost) implements ClusterAction {}
+    record TakeCensus(
+            @JsonProperty("lost") @Key(mayBeEmpty = true) List<SiteName> lost) implements ClusterAction {}
 
     /** A person attests that a site is gone for good, or fenced: from outside, a partition looks the same. */
+    @JsonTypeName("attest_lost")
     @Traits(evidence = WORD)
     @Said("Attest that {site} is dead or fenced")
-    record AttestLost(SiteName site) implements ClusterAction {}
+    record AttestLost(@JsonProperty("site") SiteName site) implements ClusterAction {}
 
     /** Copies of the survivors' stores are offered before the quorum is forced. Changes nothing in the cluster. */
+    @JsonTypeName("copy_stores")
     @Traits(value = NEEDS_DRIVER, evidence = COPIES)
     @Said("Copy the stores of {copies}")
-    record CopyStores(@Key("servers") List<ServerName> copies) implements ClusterAction {}
+    record CopyStores(@JsonProperty("servers") List<ServerName> copies) implements ClusterAction {}
 
     /** Waits until one server claims to be the leader of the meta group. */
+    @JsonTypeName("await_meta_leader")
     @Traits({WAITS, CONFIRMS_META_LEADER})
     @ByCommands(REPORT)
     @Said("Wait for a meta leader")
     record AwaitMetaLeader() implements ClusterAction {}
 
     /** Waits until these servers are current members of the meta group. */
+    @JsonTypeName("await_members")
     @Traits({WAITS, CONFIRMS_META_LEADER})
     @ByCommands(REPORT)
-    record AwaitMembers(@Key("servers") List<ServerName> awaitedMembers) implements ClusterAction {
+    record AwaitMembers(@JsonProperty("servers") List<ServerName> awaitedMembers) implements ClusterAction {
         @Override
         public String title() {
             return "Wait until " + awaitedMembers.size() + " servers are current members of the meta group";
@@ -68,21 +76,24 @@ public sealed interface ClusterAction extends Action {
     }
 
     /** Waits until no server has a lowered quorum any more: a rescue ends five minutes after the call (2.15). */
+    @JsonTypeName("await_natural_quorum")
     @Traits({WAITS, AWAITS_LAPSE})
     @Said("Wait until the rescue has ended")
     record AwaitNaturalQuorum() implements ClusterAction {}
 
     /** Tells all servers to use a smaller quorum for five minutes ({@code META.RESCUE}, from 2.15 on). */
+    @JsonTypeName("rescue_quorum")
     @Traits({CHANGES_MEMBERS, ADDS_VOTES, LAPSES, FORCES})
     @ByCommands(RESCUE)
     @Said("Lower the meta quorum to {quorum} (META.RESCUE)")
-    record RescueQuorum(int quorum) implements ClusterAction {}
+    record RescueQuorum(@JsonProperty("quorum") int quorum) implements ClusterAction {}
 
     /** Removes a server from the meta group ({@code SERVER.REMOVE}); up to 2.10.27 its name can never come back by itself. */
+    @JsonTypeName("remove_peer")
     @Traits({EXCLUDES_RETURN, CHANGES_MEMBERS, DISTURBS_LEADERS, CALLED_IN_ANY_CASE, FORCES})
     @ByCommands(REMOVE)
     @Said("Remove {server} from the meta group")
-    record RemovePeer(ServerName server) implements ClusterAction {
+    record RemovePeer(@JsonProperty("server") ServerName server) implements ClusterAction {
         @Override
         public Peer leavesMetaGroup() {
             return Peer.of(server);
@@ -90,10 +101,11 @@ public sealed interface ClusterAction extends Action {
     }
 
     /** Removes a member of the meta group with an unknown name, by its peer id ({@code SERVER.REMOVE}). */
+    @JsonTypeName("remove_peer_id")
     @Traits({EXCLUDES_RETURN, CHANGES_MEMBERS, DISTURBS_LEADERS, CALLED_IN_ANY_CASE, FORCES})
     @ByCommands(REMOVE)
     @Said("Remove the nameless peer {peer} from the meta group")
-    record RemovePeerId(String peer) implements ClusterAction {
+    record RemovePeerId(@JsonProperty("peer") String peer) implements ClusterAction {
         @Override
         public Peer leavesMetaGroup() {
             return new Peer(peer, null);
@@ -105,9 +117,10 @@ public sealed interface ClusterAction extends Action {
      *
      * @param preferred the servers, one of which the request names from 2.11 on; before, the request is repeated, within limits
      */
+    @JsonTypeName("move_meta_leader")
     @Traits(MOVES_LEADER)
     @ByCommands(STEP_DOWN)
-    record MoveMetaLeader(List<ServerName> preferred) implements ClusterAction {
+    record MoveMetaLeader(@JsonProperty("preferred") List<ServerName> preferred) implements ClusterAction {
         @Override
         public String title() {
             return "Move the meta leader to " + Listing.any(preferred);
@@ -115,9 +128,10 @@ public sealed interface ClusterAction extends Action {
     }
 
     /** Checks the invariants that must hold at the end. Changes nothing. */
+    @JsonTypeName("verify_cluster")
     @Traits(evidence = INVARIANTS)
     @ByCommands(REPORT)
-    record VerifyCluster(@Key("without") @Nullable SiteName site) implements ClusterAction {
+    record VerifyCluster(@JsonProperty("without") @Nullable SiteName site) implements ClusterAction {
         @Override
         public String title() {
             return site == null ? "Verify the cluster" : "Verify the cluster without " + site;

@@ -3,6 +3,8 @@ package io.stretchc.recovery.steps;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES;
 import static io.stretchc.recovery.steps.Trait.RETAGS;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import java.util.List;
@@ -13,9 +15,13 @@ import java.util.List;
  * @param tags all tags that it has afterwards: those of the topology, and former ones that streams still need
  * @param restart whether it is restarted with its store; otherwise it reloads, which its release allows for all that changes
  */
+@JsonTypeName("configure_server")
 @Traits({RETAGS, CONFIGURES})
 public record ConfigureServer(
-        ServerName server, @Key(mayBeEmpty = true) List<String> tags, boolean restart) implements Action.OnServer {
+        @JsonProperty("server") ServerName server,
+        @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags,
+        @JsonProperty("restart") boolean restart)
+        implements Action.OnServer {
     /** What stands for the id of a server's process in commands. */
     public static final String ID = "SERVER_ID";
 

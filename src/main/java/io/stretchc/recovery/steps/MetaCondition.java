@@ -1,5 +1,7 @@
 package io.stretchc.recovery.steps;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -12,6 +14,7 @@ public sealed interface MetaCondition extends Condition {
     /**
      * One server claims to be the leader of the meta group, and enough members answer for a decision. Followers name a dead leader for more than 20 s (2.10 to 2.14), and a leader that lost its followers still claims to lead for 10 to 20 s (2.10.27, 2.15.1).
      */
+    @JsonTypeName("meta_led")
     @Said("one server claims to be the meta leader, and enough members answer to follow it")
     record MetaLed() implements MetaCondition {
         @Override
@@ -36,6 +39,7 @@ public sealed interface MetaCondition extends Condition {
     /**
      * No server that answers claims to be the meta leader. One that lost its majority does so for up to 20 s (2.10.27, 2.15.1).
      */
+    @JsonTypeName("nobody_leads")
     @Said("no server claims to be the meta leader")
     record NobodyLeads() implements MetaCondition {
         @Override
@@ -57,8 +61,9 @@ public sealed interface MetaCondition extends Condition {
     /**
      * These servers have put what the meta group decided into their saved state, which each does once a minute. An empty server takes a decision that it gets from the log for a new one: it then elects the leader of a stream with other empty servers, without the one that has the messages, if that one stalls for some seconds (2.12.15).
      */
+    @JsonTypeName("meta_saved")
     @Said("{servers} [has|have] saved all decisions of the meta group, which takes up to a minute")
-    record MetaSaved(List<ServerName> servers) implements MetaCondition, Condition.OfServers {
+    record MetaSaved(@JsonProperty("servers") List<ServerName> servers) implements MetaCondition, Condition.OfServers {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.metaSaved(this);
@@ -75,6 +80,7 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /** No server names a meta leader: a server that does refuses a rescue (2.15, {@code raft: leader is known}). */
+    @JsonTypeName("no_meta_leader")
     @Said("no server names a meta leader")
     record NoMetaLeader() implements MetaCondition {
         @Override
@@ -97,8 +103,9 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /** The meta leader lists the server. No planner asks for it, but it is a word of the format of plans. */
+    @JsonTypeName("meta_member")
     @Said("the meta leader lists `{server}`")
-    record MetaMember(ServerName server) implements MetaCondition {
+    record MetaMember(@JsonProperty("server") ServerName server) implements MetaCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.metaMember(this);
@@ -111,8 +118,10 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /** The meta leader lists all of these servers, and they keep up with it: they have what the group decided. */
+    @JsonTypeName("meta_current")
     @Said("{servers} [is a current member|are current members] of the meta group")
-    record MetaCurrent(List<ServerName> servers) implements MetaCondition, Condition.OfServers {
+    record MetaCurrent(@JsonProperty("servers") List<ServerName> servers)
+            implements MetaCondition, Condition.OfServers {
         @Override
         public boolean isAboutHealth() {
             return true;
@@ -132,6 +141,7 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /** No server that answers has a lowered quorum: with one, two halves of a whole cluster could both elect a leader (2.15). */
+    @JsonTypeName("natural_quorum")
     @Said("no server has a lowered quorum")
     record NaturalQuorum() implements MetaCondition {
         @Override
@@ -146,8 +156,9 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /** There is a meta leader, and it does not list the server. */
+    @JsonTypeName("not_meta_member")
     @Said("the meta leader does not list `{server}`")
-    record NotMetaMember(ServerName server) implements MetaCondition {
+    record NotMetaMember(@JsonProperty("server") ServerName server) implements MetaCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.notMetaMember(this);
@@ -161,8 +172,9 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /** There is a meta leader, and it does not list the peer of this id. */
+    @JsonTypeName("not_meta_peer")
     @Said("the meta leader does not list the peer `{peer}`")
-    record NotMetaPeer(String peer) implements MetaCondition {
+    record NotMetaPeer(@JsonProperty("peer") String peer) implements MetaCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.notMetaPeer(this);
@@ -177,8 +189,9 @@ public sealed interface MetaCondition extends Condition {
     /**
      * The meta leader does not take these servers for alive: after a SIGKILL it does so for 150 s to 240 s, and would keep a dead member of a stream that is scaled down (2.10.27).
      */
+    @JsonTypeName("known_dead")
     @Said("the meta leader reports {servers} as offline, which takes up to four minutes after a crash")
-    record KnownDead(List<ServerName> servers) implements MetaCondition, Condition.OfServers {
+    record KnownDead(@JsonProperty("servers") List<ServerName> servers) implements MetaCondition, Condition.OfServers {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.knownDead(this);
@@ -199,7 +212,8 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /** One of these servers claims to be the meta leader, and no other server does. */
-    record MetaLeaderAmong(List<ServerName> servers) implements MetaCondition {
+    @JsonTypeName("meta_leader_among")
+    record MetaLeaderAmong(@JsonProperty("servers") List<ServerName> servers) implements MetaCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.metaLeaderAmong(this);
@@ -222,8 +236,9 @@ public sealed interface MetaCondition extends Condition {
      * server; so does the meta group. The server can then be away for a moment. Streams of one or two replicas stop
      * meanwhile, whichever of their servers is restarted: of two replicas, the other one must be current.
      */
+    @JsonTypeName("majority_without")
     @Said("the meta group and every stream with three replicas or more keep a current majority without `{server}`")
-    record MajorityWithout(ServerName server) implements MetaCondition {
+    record MajorityWithout(@JsonProperty("server") ServerName server) implements MetaCondition {
         @Override
         public boolean isAboutHealth() {
             return true;

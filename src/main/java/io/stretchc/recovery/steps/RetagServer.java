@@ -2,6 +2,8 @@ package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.RETAGS;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import java.util.List;
@@ -12,7 +14,9 @@ import java.util.List;
  *
  * @param tags all tags that it has afterwards
  */
+@JsonTypeName("retag_server")
 @Traits(RETAGS)
 @Said("Give the server {server} the tags {tags}, by a reload")
 public record RetagServer(
-        ServerName server, @Key(mayBeEmpty = true) List<String> tags) implements Action.OnServer {}
+        @JsonProperty("server") ServerName server,
+        @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements Action.OnServer {}

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.steps;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.language.diag.Quote;
@@ -12,8 +14,9 @@ import java.util.List;
 /** A condition on servers: whether and how they answer. */
 public sealed interface ServerCondition extends Condition {
     /** None of these servers answers. */
+    @JsonTypeName("silent")
     @Said("no answer from {servers}")
-    record Silent(List<ServerName> servers) implements ServerCondition, Condition.OfServers {
+    record Silent(@JsonProperty("servers") List<ServerName> servers) implements ServerCondition, Condition.OfServers {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.silent(this);
@@ -31,8 +34,9 @@ public sealed interface ServerCondition extends Condition {
     }
 
     /** All of these servers answer, with JetStream on or off. */
+    @JsonTypeName("running")
     @Said("{servers} [runs|run]")
-    record Running(List<ServerName> servers) implements ServerCondition, Condition.OfServers {
+    record Running(@JsonProperty("servers") List<ServerName> servers) implements ServerCondition, Condition.OfServers {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.running(this);
@@ -45,8 +49,10 @@ public sealed interface ServerCondition extends Condition {
     }
 
     /** All of these servers answer, as members of the cluster, with JetStream on. */
+    @JsonTypeName("answering")
     @Said("{servers} [answers|answer]")
-    record Answering(List<ServerName> servers) implements ServerCondition, Condition.OfServers {
+    record Answering(@JsonProperty("servers") List<ServerName> servers)
+            implements ServerCondition, Condition.OfServers {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.answering(this);
@@ -68,9 +74,11 @@ public sealed interface ServerCondition extends Condition {
      *
      * @param run the id of that process
      */
+    @JsonTypeName("restarted")
     @Said("`{server}` was restarted, and answers")
     record Restarted(
-            ServerName server, @Key(mayBeEmpty = true) String run) implements ServerCondition {
+            @JsonProperty("server") ServerName server,
+            @JsonProperty("run") @Key(mayBeEmpty = true) String run) implements ServerCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.restarted(this);
@@ -89,9 +97,11 @@ public sealed interface ServerCondition extends Condition {
      *
      * @param before when it had read it last, as it told then; empty if it was not asked
      */
+    @JsonTypeName("reconfigured")
     @Said("`{server}` has read its configuration again")
     record Reconfigured(
-            ServerName server, @Key(mayBeEmpty = true) String before) implements ServerCondition {
+            @JsonProperty("server") ServerName server,
+            @JsonProperty("before") @Key(mayBeEmpty = true) String before) implements ServerCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.reconfigured(this);
@@ -112,8 +122,11 @@ public sealed interface ServerCondition extends Condition {
     }
 
     /** The server answers, and runs this release of nats-server. */
+    @JsonTypeName("runs_release")
     @Said("`{server}` answers, and runs nats-server {version}")
-    record RunsRelease(ServerName server, ServerVersion version) implements ServerCondition {
+    record RunsRelease(
+            @JsonProperty("server") ServerName server,
+            @JsonProperty("version") ServerVersion version) implements ServerCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.runsRelease(this);
@@ -127,8 +140,10 @@ public sealed interface ServerCondition extends Condition {
     }
 
     /** The server answers with these tags and no others. */
+    @JsonTypeName("server_tagged")
     record ServerTagged(
-            ServerName server, @Key(mayBeEmpty = true) List<String> tags) implements ServerCondition {
+            @JsonProperty("server") ServerName server,
+            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements ServerCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.serverTagged(this);
@@ -147,8 +162,9 @@ public sealed interface ServerCondition extends Condition {
     }
 
     /** The server answers as a member of the cluster, with its JetStream switched off by its removal. */
+    @JsonTypeName("switched_off")
     @Said("`{server}` answers with its JetStream switched off")
-    record SwitchedOff(ServerName server) implements ServerCondition {
+    record SwitchedOff(@JsonProperty("server") ServerName server) implements ServerCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.switchedOff(this);

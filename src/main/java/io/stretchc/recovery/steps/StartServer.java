@@ -3,6 +3,8 @@ package io.stretchc.recovery.steps;
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.STARTS;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -13,8 +15,14 @@ import io.stretchc.language.topology.SiteName;
  * @param role the role, which selects the configuration; a stand-in has the name of a lost server
  * @param blank whether its store must be empty before
  */
+@JsonTypeName("start_server")
 @Traits({ADDS_VOTES, STARTS})
-public record StartServer(ServerName server, Role role, SiteName site, boolean blank) implements Action.OnServer {
+public record StartServer(
+        @JsonProperty("server") ServerName server,
+        @JsonProperty("role") Role role,
+        @JsonProperty("site") SiteName site,
+        @JsonProperty("blank") boolean blank)
+        implements Action.OnServer {
     @Override
     public String title() {
         return "Start the " + role.title() + " " + server + " in " + site + (blank ? ", with an empty store" : "");

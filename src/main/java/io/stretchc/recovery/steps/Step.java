@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.Key;
 import java.time.Duration;
 import java.util.List;
@@ -15,15 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the step is there, at this place
  */
 public record Step(
-        @Key(pattern = "[A-Za-z0-9_.~-]+") StepId id,
-        Action action,
-        @Key(mayBeEmpty = true) List<Condition> before,
-        @Key(mayBeEmpty = true) List<Condition> after,
-        @Key("within_seconds") Duration within,
-        Risk risk,
-        @Nullable String undo,
-        ByHand byHand,
-        @Key(mayBeEmpty = true) String reason) {
+        @JsonProperty("id") @Key(pattern = "[A-Za-z0-9_.~-]+")
+        StepId id,
+
+        @JsonProperty("action") Action action,
+        @JsonProperty("before") @Key(mayBeEmpty = true) List<Condition> before,
+        @JsonProperty("after") @Key(mayBeEmpty = true) List<Condition> after,
+        @JsonProperty("within_seconds") Duration within,
+        @JsonProperty("risk") Risk risk,
+        @JsonProperty("undo") @Nullable String undo,
+        @JsonProperty("by_hand") ByHand byHand,
+        @JsonProperty("reason") @Key(mayBeEmpty = true) String reason) {
     public Step {
         if (byHand.commands().size() != action.commands().size()) {
             throw new IllegalArgumentException("a step lacks the commands for doing it by hand");

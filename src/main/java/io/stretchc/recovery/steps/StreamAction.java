@@ -18,6 +18,8 @@ import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.compile.StreamEditOptions;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.diag.Quote;
@@ -44,28 +46,34 @@ public sealed interface StreamAction extends Action {
     }
 
     /** Gives a stream another placement, and nothing else ({@code STREAM.UPDATE}). */
+    @JsonTypeName("move_stream")
     @Traits({CHANGES_REPLICAS, EXCLUDES_RETURN, DISTURBS_LEADERS, FORCES_WITHOUT_STREAM_QUORUM})
     @ByCommands(EDIT)
     @Said("Move {stream} to {tags}")
     record MoveStream(
-            StreamId stream, @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {}
+            StreamId stream,
+            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {}
 
     /**
      * Gives a stream another number of replicas, and nothing else ({@code STREAM.UPDATE}). With fewer, the members that run stay; with more, the meta leader adds servers that have the stream's tags.
      */
+    @JsonTypeName("scale_stream")
     @Traits({CHANGES_REPLICAS, KEEPS_LEADER, EXCLUDES_RETURN, DISTURBS_LEADERS, FORCES_WITHOUT_STREAM_QUORUM})
     @ByCommands(EDIT)
     @Said("Scale {stream} to {replicas} [replica|replicas]")
-    record ScaleStream(StreamId stream, int replicas) implements StreamAction {}
+    record ScaleStream(
+            StreamId stream, @JsonProperty("replicas") int replicas) implements StreamAction {}
 
     /** Creates a stream that the topology declares and the cluster does not have ({@code STREAM.CREATE}). */
+    @JsonTypeName("create_stream")
     @Traits(CREATES)
     @ByCommands(REQUEST)
     @Said("Create {stream} at {tags}")
     record CreateStream(
             StreamId stream,
-            int replicas,
-            @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {}
+            @JsonProperty("replicas") int replicas,
+            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags)
+            implements StreamAction {}
 
     /**
      * Gives a stream settings that the topology declares for it ({@code STREAM.UPDATE}). Its placement and its number of replicas
@@ -75,12 +83,14 @@ public sealed interface StreamAction extends Action {
      * @param changes each value that changes. The old value is a precondition. Plans of older releases have none: their step
      * takes the new values from the topology
      */
+    @JsonTypeName("edit_stream")
     @Traits(CALLED_IN_ANY_CASE)
     @Said("Change {settings} of {stream}")
     record EditStream(
             StreamId stream,
-            List<String> settings,
-            @Key(optional = true) List<StreamSettingChange> changes) implements StreamAction {
+            @JsonProperty("settings") List<String> settings,
+            @JsonProperty("changes") @Key(optional = true) List<StreamSettingChange> changes)
+            implements StreamAction {
         /** A step without recorded values. */
         public EditStream(StreamId stream, List<String> settings) {
             this(stream, settings, List.of());
@@ -128,12 +138,14 @@ public sealed interface StreamAction extends Action {
      *
      * @param away the number of members that do not answer and are still to be replaced: so many replicas are not waited for
      */
+    @JsonTypeName("await_stream")
     @Traits(WAITS)
     @ByCommands(INFO)
     record AwaitStream(
             StreamId stream,
-            @Key("replicas") int awaitedReplicas,
-            @Key(optional = true) int away) implements StreamAction {
+            @JsonProperty("replicas") int awaitedReplicas,
+            @JsonProperty("away") @Key(optional = true) int away)
+            implements StreamAction {
         /** 300 MB took 67 s between sites with a round trip of 84 ms (2.12.15). `apply` waits longer while replicas get messages. */
         public static final long SLOWEST_BYTES_PER_SECOND = 2_000_000;
 
@@ -164,11 +176,13 @@ public sealed interface StreamAction extends Action {
     }
 
     /** Deletes a stream with no copy left, and creates it anew, empty, with its configuration and this placement. */
+    @JsonTypeName("recreate_stream")
     @Traits({EXCLUDES_RETURN, DISTURBS_LEADERS, MAKES_ANEW, CREATES, FORCES})
     @ByCommands({INFO, DELETE})
     @Said("Create {stream} anew, EMPTY, at {tags}")
     record RecreateStream(
-            StreamId stream, @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {}
+            StreamId stream,
+            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {}
 
     /**
      * Deletes a stream with no copy left, and restores it with its consumers from a backup.
@@ -176,13 +190,15 @@ public sealed interface StreamAction extends Action {
      * @param replicas the number of replicas that it gets
      * @param tags the tags of its placement
      */
+    @JsonTypeName("restore_stream")
     @Traits({EXCLUDES_RETURN, DISTURBS_LEADERS, MAKES_ANEW, CREATES, FORCES})
     @ByCommands({INFO, DELETE, NatsCommand.RESTORE})
     record RestoreStream(
             StreamId stream,
-            int replicas,
-            @Key(mayBeEmpty = true) List<String> tags,
-            Backup backup) implements StreamAction {
+            @JsonProperty("replicas") int replicas,
+            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags,
+            @JsonProperty("backup") Backup backup)
+            implements StreamAction {
         @Override
         public String title() {
             return "Restore " + stream.title() + " from the backup "
@@ -197,9 +213,11 @@ public sealed interface StreamAction extends Action {
     }
 
     /** Makes a stream's leader step down until one of these servers leads. */
+    @JsonTypeName("move_stream_leader")
     @Traits(MOVES_LEADER)
     @ByCommands(STEP_DOWN)
-    record MoveStreamLeader(StreamId stream, List<ServerName> preferred) implements StreamAction {
+    record MoveStreamLeader(
+            StreamId stream, @JsonProperty("preferred") List<ServerName> preferred) implements StreamAction {
         @Override
         public String title() {
             return "Move the leader of " + stream.title() + " to " + Listing.any(preferred);
@@ -212,12 +230,16 @@ public sealed interface StreamAction extends Action {
      * @param peer the peer id
      * @param server the name; null when it is unknown
      */
+    @JsonTypeName("remove_stream_peer")
     @Traits({EXCLUDES_RETURN, DISTURBS_LEADERS})
     @ByCommands({REMOVE, INFO})
     record RemoveStreamPeer(
             StreamId stream,
-            String peer,
-            @Key(optional = true) @Nullable ServerName server) implements StreamAction {
+            @JsonProperty("peer") String peer,
+
+            @JsonProperty("server") @Key(optional = true) @Nullable
+            ServerName server)
+            implements StreamAction {
         @Override
         public String title() {
             return "Give " + stream.title() + " another server instead of "
@@ -238,8 +260,10 @@ public sealed interface StreamAction extends Action {
      * @param stream the stream that others copy from, or one that is to copy again itself
      * @param copying the names of the streams that copy, which are in the same account
      */
+    @JsonTypeName("resume_copying")
     @Traits({DISTURBS_LEADERS, CALLED_IN_ANY_CASE})
-    record ResumeCopying(StreamId stream, List<String> copying) implements StreamAction {
+    record ResumeCopying(
+            StreamId stream, @JsonProperty("copying") List<String> copying) implements StreamAction {
         @Override
         public String title() {
             return copying.equals(List.of(stream.name()))

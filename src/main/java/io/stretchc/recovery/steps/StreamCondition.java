@@ -1,5 +1,7 @@
 package io.stretchc.recovery.steps;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
@@ -32,8 +34,13 @@ public sealed interface StreamCondition extends Condition {
     }
 
     /** A server that answers holds the stream at least up to this sequence: the quorum must not be forced without it. */
+    @JsonTypeName("copy_held")
     @Said("`{server}` holds the stream `{stream}` up to sequence {lastSequence}")
-    record CopyHeld(StreamId stream, ServerName server, long lastSequence) implements StreamCondition {
+    record CopyHeld(
+            StreamId stream,
+            @JsonProperty("server") ServerName server,
+            @JsonProperty("last_sequence") long lastSequence)
+            implements StreamCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.copyHeld(this);
@@ -58,6 +65,7 @@ public sealed interface StreamCondition extends Condition {
     }
 
     /** No server that answers holds a message of the stream, or ever held one. */
+    @JsonTypeName("nothing_held")
     @Said("no server holds a message of the stream `{stream}`")
     record NothingHeld(StreamId stream) implements StreamCondition {
         @Override
@@ -83,9 +91,11 @@ public sealed interface StreamCondition extends Condition {
     }
 
     /** The stream's configuration asks for these tags and no others. */
+    @JsonTypeName("stream_tagged")
     @Said("the stream `{stream}` has the placement {tags}")
     record StreamTagged(
-            StreamId stream, @Key(mayBeEmpty = true) List<String> tags) implements StreamCondition {
+            StreamId stream,
+            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamTagged(this);
@@ -98,8 +108,10 @@ public sealed interface StreamCondition extends Condition {
     }
 
     /** The stream's configuration asks for so many replicas. */
+    @JsonTypeName("stream_scaled")
     @Said("the stream `{stream}` is configured with {replicas} [replica|replicas]")
-    record StreamScaled(StreamId stream, int replicas) implements StreamCondition {
+    record StreamScaled(
+            StreamId stream, @JsonProperty("replicas") int replicas) implements StreamCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamScaled(this);
@@ -114,10 +126,14 @@ public sealed interface StreamCondition extends Condition {
     /**
      * The stream has a leader and this many members, all of which answer and keep up with it, and each of them holds it at least up to this sequence. Sequences are compared, not counts: limits and work queues remove messages legitimately. Each durable consumer has a leader, and no replica that is behind: when the others leave, it would start anew.
      */
+    @JsonTypeName("stream_whole")
     @Said("""
             the stream `{stream}` has a leader and {replicas} [replica|replicas, all current], up to sequence
             {lastSequence} or later, and no durable consumer lacks a leader or a current replica""")
-    record StreamWhole(StreamId stream, int replicas, long lastSequence) implements StreamCondition {
+    record StreamWhole(
+            StreamId stream,
+            @JsonProperty("replicas") int replicas,
+            @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
         @Override
         public boolean isAboutHealth() {
             return true;
@@ -143,10 +159,14 @@ public sealed interface StreamCondition extends Condition {
     /**
      * The stream has a leader and at least so many members that answer; those keep up and hold it at least up to this sequence. This is for a stream with another member that is dead and is replaced next: it cannot be whole before that.
      */
+    @JsonTypeName("stream_current")
     @Said("""
             the stream `{stream}` has a leader, and {members} or more members that answer, all current, up to
             sequence {lastSequence} or later""")
-    record StreamCurrent(StreamId stream, int members, long lastSequence) implements StreamCondition {
+    record StreamCurrent(
+            StreamId stream,
+            @JsonProperty("members") int members,
+            @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
         @Override
         public boolean isAboutHealth() {
             return true;
@@ -170,8 +190,10 @@ public sealed interface StreamCondition extends Condition {
     }
 
     /** The stream has members, and none of these servers is one. */
+    @JsonTypeName("stream_off")
     @Said("the stream `{stream}` has no replica on {servers}")
-    record StreamOff(StreamId stream, List<ServerName> servers) implements StreamCondition {
+    record StreamOff(
+            StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamOff(this);
@@ -190,7 +212,9 @@ public sealed interface StreamCondition extends Condition {
     }
 
     /** One of these servers leads the stream. */
-    record StreamLed(StreamId stream, List<ServerName> servers) implements StreamCondition {
+    @JsonTypeName("stream_led")
+    record StreamLed(
+            StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamLed(this);
@@ -209,8 +233,10 @@ public sealed interface StreamCondition extends Condition {
     }
 
     /** The stream has members, and neither these nor those of its consumers include the peer with this id. */
+    @JsonTypeName("stream_off_peer")
     @Said("neither the stream `{stream}` nor a consumer of it counts the peer `{peer}`")
-    record StreamOffPeer(StreamId stream, String peer) implements StreamCondition {
+    record StreamOffPeer(
+            StreamId stream, @JsonProperty("peer") String peer) implements StreamCondition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamOffPeer(this);

@@ -1,16 +1,18 @@
 package io.stretchc.recovery.steps;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.Inline;
-import io.stretchc.platform.json.Key;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A stream by account and name. */
 @Inline
-public record StreamId(String account, @Key("stream") String name) implements Comparable<StreamId> {
+public record StreamId(
+        @JsonProperty("account") String account,
+        @JsonProperty("stream") String name) implements Comparable<StreamId> {
     /** The id of a declared stream. */
     public static StreamId of(StreamSpec stream) {
         return new StreamId(stream.account().text(), stream.name().text());

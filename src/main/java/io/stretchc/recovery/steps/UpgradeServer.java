@@ -2,6 +2,8 @@ package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.RESTARTS;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -15,13 +17,15 @@ import io.stretchc.platform.json.Key;
  * @param guarded whether its configuration gets {@value #FLAG}: then servers up to 2.12 can run beside one of 2.15, which
  *     otherwise sends them entries that crash them
  */
+@JsonTypeName("upgrade_server")
 @Traits(RESTARTS)
 public record UpgradeServer(
-        ServerName server,
-        Role role,
-        ServerVersion from,
-        ServerVersion to,
-        @Key(optional = true) boolean guarded) implements Action.OnServer {
+        @JsonProperty("server") ServerName server,
+        @JsonProperty("role") Role role,
+        @JsonProperty("from") ServerVersion from,
+        @JsonProperty("to") ServerVersion to,
+        @JsonProperty("guarded") @Key(optional = true) boolean guarded)
+        implements Action.OnServer {
     /** The setting that keeps servers up to 2.12 alive beside one of 2.15. It needs a restart, to begin and to end. */
     public static final String FLAG = "feature_flags { js_raft_delete_range: false }";
 

@@ -1,5 +1,6 @@
 package io.stretchc.rehearsal.codec;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.JsonTree;
 import io.stretchc.codec.Mapping;
@@ -29,13 +30,18 @@ public final class CommandOutput {
     }
 
     /** Something that {@code status} suggests. */
-    public record Next(String text, @Nullable String command) {}
+    public record Next(
+            @JsonProperty("text") String text,
+            @JsonProperty("command") @Nullable String command) {}
 
     /** The output of {@code verify}. */
-    public record Verification(List<Finding> findings) {}
+    public record Verification(@JsonProperty("findings") List<Finding> findings) {}
 
     /** What {@code verify} found about an invariant. */
-    public record Finding(String code, String verdict, String evidence) {}
+    public record Finding(
+            @JsonProperty("code") String code,
+            @JsonProperty("verdict") String verdict,
+            @JsonProperty("evidence") String evidence) {}
 
     /** Reads an output; empty when the text is something else, such as a fault. */
     public static <T> Optional<T> read(Class<T> type, String text) {

@@ -1,5 +1,6 @@
 package io.stretchc.rehearsal.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
@@ -11,11 +12,20 @@ import java.util.List;
  * @param kills how often the run was killed
  * @param tries how often it was started, not counting kills: 1, unless a run stopped part-way or the plan was stale and made again
  */
-public record Applied(String scenario, long millis, long addedMillis, int kills, int tries, List<StepTime> steps) {
+public record Applied(
+        @JsonProperty("scenario") String scenario,
+        @JsonProperty("millis") long millis,
+        @JsonProperty("added_millis") long addedMillis,
+        @JsonProperty("kills") int kills,
+        @JsonProperty("tries") int tries,
+        @JsonProperty("steps") List<StepTime> steps) {
     /**
      * A step of the plan.
      *
      * @param how called, held already, or done by an earlier run that was interrupted
      */
-    public record StepTime(String step, long millis, String how) {}
+    public record StepTime(
+            @JsonProperty("step") String step,
+            @JsonProperty("millis") long millis,
+            @JsonProperty("how") String how) {}
 }

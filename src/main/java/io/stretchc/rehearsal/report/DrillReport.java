@@ -1,7 +1,7 @@
 package io.stretchc.rehearsal.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.lab.ledger.StreamView;
-import io.stretchc.platform.json.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,32 +19,36 @@ import org.jspecify.annotations.Nullable;
  * @param faults what went wrong, as sentences; empty when everything went well
  */
 public record DrillReport(
-        String scenario,
-        String cluster,
-        @Key("server_version") String version,
-        String technique,
-        String about,
-        String began,
-        boolean killApply,
-        int rate,
-        @Key("plan_reading_minutes") int reading,
-        Outcome outcome,
-        List<String> faults,
-        @Nullable Rto rto,
-        @Nullable Rpo rpo,
-        List<Mark> marks,
-        List<Applied> applied,
-        List<Stage> stages,
-        List<StreamView> streams) {
+        @JsonProperty("scenario") String scenario,
+        @JsonProperty("cluster") String cluster,
+        @JsonProperty("server_version") String version,
+        @JsonProperty("technique") String technique,
+        @JsonProperty("about") String about,
+        @JsonProperty("began") String began,
+        @JsonProperty("kill_apply") boolean killApply,
+        @JsonProperty("rate") int rate,
+        @JsonProperty("plan_reading_minutes") int reading,
+        @JsonProperty("outcome") Outcome outcome,
+        @JsonProperty("faults") List<String> faults,
+        @JsonProperty("rto") @Nullable Rto rto,
+        @JsonProperty("rpo") @Nullable Rpo rpo,
+        @JsonProperty("marks") List<Mark> marks,
+        @JsonProperty("applied") List<Applied> applied,
+        @JsonProperty("stages") List<Stage> stages,
+        @JsonProperty("streams") List<StreamView> streams) {
     /** The outcome of a drill. */
     public enum Outcome {
         /** Everything went as it must. */
+        @JsonProperty("passed")
         PASSED,
         /** The version cannot bridge an absence, so the plan was refused; everything else went as it must. */
+        @JsonProperty("refused_as_it_must")
         REFUSED_AS_IT_MUST,
         /** An invariant or a promise to the writers is broken. */
+        @JsonProperty("broken")
         BROKEN,
         /** A command did not do what it should. */
+        @JsonProperty("stopped")
         STOPPED;
 
         /** Returns whether the drill passed. */

@@ -1,8 +1,8 @@
 package io.stretchc.rehearsal.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.lab.ledger.ClientView;
 import io.stretchc.lab.ledger.Interval;
-import io.stretchc.platform.json.Key;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -20,10 +20,10 @@ import java.util.stream.LongStream;
  * @param otherwise other broken promises, such as messages stored twice
  */
 public record Rpo(
-        long lost,
-        @Key("lost_though_held") long promised,
-        double seconds,
-        @Key("other_broken_promises") long otherwise) {
+        @JsonProperty("lost") long lost,
+        @JsonProperty("lost_though_held") long promised,
+        @JsonProperty("seconds") double seconds,
+        @JsonProperty("other_broken_promises") long otherwise) {
     /**
      * What was left after servers were lost.
      *

@@ -1,5 +1,6 @@
 package io.stretchc.rehearsal.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.lab.ledger.StreamView;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,13 @@ import java.util.Optional;
  * @param whole from the kill until every replica was there again: by the plan itself for a site that is given up, by the way back for one whose absence was bridged
  * @param ended whether every stream acknowledged again
  */
-public record Rto(long detection, long decision, long meta, long streams, long whole, boolean ended) {
+public record Rto(
+        @JsonProperty("detection") long detection,
+        @JsonProperty("decision") long decision,
+        @JsonProperty("meta") long meta,
+        @JsonProperty("streams") long streams,
+        @JsonProperty("whole") long whole,
+        @JsonProperty("ended") boolean ended) {
     /** Computes the times from these moments; empty when nothing was killed. */
     public static Optional<Rto> of(List<Mark> marks, List<StreamView> streams) {
         Optional<Long> killed = at(marks, Mark.Kind.KILLED);

@@ -1,5 +1,6 @@
 package io.stretchc.rehearsal.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
@@ -11,4 +12,10 @@ import java.util.List;
  * @param nanos the duration
  * @param said the last lines of the output
  */
-public record Stage(String name, List<String> words, int exit, boolean asExpected, long nanos, List<String> said) {}
+public record Stage(
+        @JsonProperty("name") String name,
+        @JsonProperty("words") List<String> words,
+        @JsonProperty("exit") int exit,
+        @JsonProperty("as_expected") boolean asExpected,
+        @JsonProperty("nanos") long nanos,
+        @JsonProperty("said") List<String> said) {}
