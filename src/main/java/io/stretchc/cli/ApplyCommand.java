@@ -3,17 +3,17 @@ package io.stretchc.cli;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
 import io.stretchc.application.plan.Comparisons;
-import io.stretchc.application.plan.Convergence;
-import io.stretchc.application.plan.DueChoice;
+import io.stretchc.application.plan.ConfigChangePlanner;
 import io.stretchc.application.plan.PlanMaking;
 import io.stretchc.application.plan.PlanRequest;
+import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.compiler.resolve.LostTogether;
-import io.stretchc.language.diag.Quote;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import java.util.List;
@@ -74,7 +74,7 @@ final class ApplyCommand extends Command {
     private final ConnectionOptions connection = with(new ConnectionOptions());
 
     @Override
-    ExitCode run(Console console) throws QueryFault, LoginFault, RecorderFault {
+    ExitCode run(Console console) throws QueryFault, CredentialsException, RecorderFault {
         if (!lost.get().isEmpty()
                 && (reason.get() == null
                         || reason.get().isBlank()
@@ -102,7 +102,7 @@ final class ApplyCommand extends Command {
         String pause = pauseAfter.get();
         if (pause != null
                 && plan.plan().steps().stream().noneMatch(s -> s.id().text().equals(pause))) {
-            throw misuse("The plan has no step " + Quote.of(pause) + "; `stretchc show` lists them.");
+            throw misuse("The plan has no step " + Messages.of(pause) + "; `stretchc show` lists them.");
         }
         return new ApplyRun(
                         console,
@@ -118,8 +118,8 @@ final class ApplyCommand extends Command {
         var request = new PlanRequest(file.get(), null, DUE, true, true, connection.connection());
         return new PlanMaking(console, request)
                 .due(
-                        new Convergence(console, null, List.of(), false),
-                        new DueChoice.Answers(lost.get(), List.of()),
+                        new ConfigChangePlanner(console, null, List.of(), false),
+                        new RecommendationPresenter.Answers(lost.get(), List.of()),
                         null,
                         backups.get());
     }
@@ -130,7 +130,7 @@ final class ApplyCommand extends Command {
                 from,
                 approve.get(),
                 yes.get(),
-                lost.get().stream().map(l -> LostTogether.named(List.of(l))).toList(),
+                lost.get().stream().map(l -> FailureScope.named(List.of(l))).toList(),
                 reason.get(),
                 copiesMade.get(),
                 noCopies.get(),

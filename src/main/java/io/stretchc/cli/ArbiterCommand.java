@@ -13,8 +13,8 @@ import io.stretchc.compiler.resolve.ReserveFactory;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
@@ -55,7 +55,7 @@ final class ArbiterCommand extends Command {
                 String hint = Nearest.question(site.get(), names);
                 return console.end(
                         ExitCode.USAGE,
-                        "the topology has no site " + Quote.of(site.get()) + "; it has " + Quote.all(names) + "."
+                        "the topology has no site " + Messages.of(site.get()) + "; it has " + Messages.all(names) + "."
                                 + hint);
             }
             Optional<String> refusal = loaded.checked().failed() ? Optional.empty() : refusal(topology);

@@ -5,11 +5,11 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveCluster;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Logins;
 import io.stretchc.render.BackupView;
 import java.util.List;
@@ -46,7 +46,7 @@ final class BackupCommand extends Command {
     private final ConnectionOptions connection = with(new ConnectionOptions());
 
     @Override
-    ExitCode run(Console console) throws QueryFault, LoginFault, BackupFault {
+    ExitCode run(Console console) throws QueryFault, CredentialsException, BackupException {
         within(1, 16, parallel);
         within(1, 1024, chunk);
         within(1, 32, window);

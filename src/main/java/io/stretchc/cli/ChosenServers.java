@@ -3,7 +3,7 @@ package io.stretchc.cli;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
@@ -43,8 +43,8 @@ final class ChosenServers extends Options {
             if (of.isEmpty()) {
                 List<SiteName> sites =
                         topology.source().sites().stream().map(Site::name).toList();
-                throw misuse(
-                        Quote.text("The topology has no servers in a site `%s`; its sites are %s.", site.get(), sites));
+                throw misuse(Messages.text(
+                        "The topology has no servers in a site `%s`; its sites are %s.", site.get(), sites));
             }
             return of;
         }
@@ -54,7 +54,7 @@ final class ChosenServers extends Options {
         if (!unknown.isEmpty()) {
             boolean site = topology.source().sites().stream()
                     .anyMatch(s -> unknown.contains(s.name().text()));
-            throw misuse("The topology has no server " + Quote.all(unknown) + "; it has " + Quote.all(known) + "."
+            throw misuse("The topology has no server " + Messages.all(unknown) + "; it has " + Messages.all(known) + "."
                     + (site ? " For a site, use --site." : ""));
         }
         return named().stream().distinct().map(ServerName::new).toList();

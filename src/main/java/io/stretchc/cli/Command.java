@@ -1,13 +1,13 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Fault;
-import io.stretchc.language.diag.Quote;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.nats.CredentialsException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -26,15 +26,16 @@ abstract class Command extends Options implements Callable<Integer> {
         String[] parts = help.stripTrailing().split("\n\n(?=  )", 2);
         List<String> examples = parts[1].lines().toList();
         spec.usageMessage()
-                .description(
-                        Stream.of(parts[0].split("\n\n", -1)).map(Quote::joined).toArray(String[]::new))
+                .description(Stream.of(parts[0].split("\n\n", -1))
+                        .map(Messages::joined)
+                        .toArray(String[]::new))
                 .footerHeading(examples.size() == 1 ? "%nExample:%n" : "%nExamples:%n")
                 .footer(examples.toArray(String[]::new));
         return help;
     }
 
     /** Runs the command. A fault that it throws is reported, and ends the program with the exit code for it. */
-    abstract ExitCode run(Console console) throws Fault;
+    abstract ExitCode run(Console console) throws StretchcException;
 
     /** The command for the command line, with all of its options. */
     CommandSpec spec() {
@@ -43,7 +44,8 @@ abstract class Command extends Options implements Callable<Integer> {
     }
 
     /** The topology file: the one that is given, else that of the environment, else that of the only lab that runs. */
-    final String topology(@Nullable String given, ConnectionOptions connection, Console console) throws LoginFault {
+    final String topology(@Nullable String given, ConnectionOptions connection, Console console)
+            throws CredentialsException {
         if (given != null) {
             return given;
         }
@@ -66,9 +68,9 @@ abstract class Command extends Options implements Callable<Integer> {
         console.waits("`" + spec.qualifiedName() + "` is at work");
         try {
             return run(console).number();
-        } catch (Fault e) {
+        } catch (StretchcException e) {
             return console.end(ExitCode.of(e), e.getMessage()).number();
-        } catch (Ended e) {
+        } catch (CommandExitException e) {
             return (e.getMessage() == null ? e.exit() : console.end(e.exit(), e.getMessage())).number();
         }
     }

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.ForeseenNights;
+import io.stretchc.application.plan.RecoveryPreviews;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
@@ -61,7 +61,7 @@ final class CompileCommand extends Command {
     }
 
     private static List<ConfigFile> whole(ResolvedTopology topology, ConfigCompiler compiler) {
-        return Stream.concat(compiler.compile(topology).stream(), ForeseenNights.files(topology).stream())
+        return Stream.concat(compiler.compile(topology).stream(), RecoveryPreviews.files(topology).stream())
                 .toList();
     }
 

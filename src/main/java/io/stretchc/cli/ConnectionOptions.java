@@ -2,7 +2,7 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ final class ConnectionOptions extends Options {
             .initialValue(new LinkedHashMap<>()));
 
     /** The topology of the lab that is meant, if that is clear. */
-    Optional<String> ofLab(Console console) throws LoginFault {
+    Optional<String> ofLab(Console console) throws CredentialsException {
         return connection().anyLab(console).map(l -> l.topology().toString());
     }
 

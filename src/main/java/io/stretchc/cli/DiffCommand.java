@@ -2,9 +2,9 @@ package io.stretchc.cli;
 
 import io.stretchc.application.imported.ConfFiles;
 import io.stretchc.application.plan.Comparisons;
-import io.stretchc.application.plan.ForeseenNights;
+import io.stretchc.application.plan.RecoveryPreviews;
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.GitFile;
 import io.stretchc.application.session.LiveTopology;
@@ -14,7 +14,7 @@ import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.render.JsonDiff;
@@ -66,13 +66,13 @@ final class DiffCommand extends Command {
     private final Value<Boolean> exitCode = flag("--exit-code", "End with 3 if anything changes.");
 
     @Override
-    ExitCode run(Console console) throws ConfFault {
+    ExitCode run(Console console) throws ConfException {
         TopologyDiff diff = diff(console);
         console.print(format.get().of(diff, false, GitFile.checkedOut(next.get()), console.screen()));
         return exitCode.get() && diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
-    private TopologyDiff diff(Console console) throws ConfFault {
+    private TopologyDiff diff(Console console) throws ConfException {
         TopologyComparison comparison = Comparisons.of(console);
         if (old.get().endsWith(".json") && snapshot.get() != null) {
             throw misuse("OLD is a snapshot already; leave out --snapshot, or name the old topology as OLD.");
@@ -80,7 +80,7 @@ final class DiffCommand extends Command {
         if (old.get().endsWith(".json")) {
             ClusterSnapshot seen = SnapshotFile.read(old.get(), console);
             LiveTopology after = LiveTopology.load(next.get(), console);
-            SurvivalTable survival = ForeseenNights.survival(after.topology(), seen);
+            SurvivalTable survival = RecoveryPreviews.survival(after.topology(), seen);
             return comparison.of(seen, null, after.topology(), after.declared(), survival);
         }
         if (ConfFiles.named(old.get())) {
@@ -91,7 +91,7 @@ final class DiffCommand extends Command {
         LiveTopology before;
         try {
             before = LiveTopology.load(old.get(), console);
-        } catch (Ended e) {
+        } catch (CommandExitException e) {
             LiveTopology.load(next.get(), console); // its errors are shown, too
             throw e;
         }

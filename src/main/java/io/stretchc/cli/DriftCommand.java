@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.plan.Comparisons;
-import io.stretchc.application.plan.Convergence;
-import io.stretchc.application.plan.ForeseenNights;
+import io.stretchc.application.plan.ConfigChangePlanner;
+import io.stretchc.application.plan.RecoveryPreviews;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.change.diff.ServerChange;
@@ -10,13 +10,13 @@ import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CensusText;
-import io.stretchc.cluster.status.Generations;
+import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.release.KnownReleases;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ final class DriftCommand extends Command {
     private final LookOptions options = with(new LookOptions());
 
     @Override
-    ExitCode run(Console console) throws QueryFault, LoginFault {
+    ExitCode run(Console console) throws QueryFault, CredentialsException {
         return options.compare(console, file.get(), (topology, live) -> {
             ClusterSnapshot seen = options.look(console, live);
             if (!seen.unheard().isEmpty()) {
@@ -45,17 +45,17 @@ final class DriftCommand extends Command {
                         + " So it is unknown what differs. Look again, best on a" + " machine near the servers.");
             }
             ResolvedTopology there = topology.adopting(seen).topology();
-            ResolvedTopology kept = Convergence.ofLab(console, topology);
+            ResolvedTopology kept = ConfigChangePlanner.ofLab(console, topology);
             ResolvedTopology before =
-                    kept == null ? null : Generations.of(kept, seen).topology();
-            List<ServerName> missing = Convergence.away(before, there, seen);
+                    kept == null ? null : ReplacementResolver.of(kept, seen).topology();
+            List<ServerName> missing = ConfigChangePlanner.away(before, there, seen);
             TopologyDiff diff = Comparisons.of(console)
-                    .of(seen, before, there, topology.declared(), ForeseenNights.survival(there, seen))
+                    .of(seen, before, there, topology.declared(), RecoveryPreviews.survival(there, seen))
                     .without(missing);
             console.print(format.get().of(diff, true, file.get(), console.screen()));
             if (!missing.isEmpty()) {
                 console.say(
-                        "What to do about " + Quote.all(missing) + ": stretchc status " + options.typed(file.get()));
+                        "What to do about " + Messages.all(missing) + ": stretchc status " + options.typed(file.get()));
                 return ExitCode.DIFFERENT;
             }
             Optional<String> advice = topology.adopting(seen)

@@ -4,7 +4,7 @@ import io.stretchc.application.rehearsal.DrillRun;
 import io.stretchc.application.rehearsal.DrillScenario;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.lab.process.LabFault;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.rehearsal.report.DrillReport;
 import io.stretchc.render.DrillText;
@@ -40,7 +40,7 @@ final class DrillCommand extends Command {
     private final DrillOptions options = with(new DrillOptions());
 
     @Override
-    ExitCode run(Console console) throws LabFault {
+    ExitCode run(Console console) throws LocalServerException {
         // not marked as required, since `drill matrix` would need them too
         boolean changes = scenario.get() == null && options.to.get() != null;
         DrillScenario asked = changes ? DrillScenario.converge : scenario.get();

@@ -2,10 +2,10 @@ package io.stretchc.cli;
 
 import io.stretchc.application.rehearsal.DrillRun;
 import io.stretchc.application.rehearsal.DrillScenario;
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.lab.process.LabFault;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.rehearsal.report.DrillReport;
 import io.stretchc.render.DrillJunit;
@@ -42,7 +42,7 @@ final class DrillMatrixCommand extends Command {
     private final DrillOptions options = with(new DrillOptions());
 
     @Override
-    ExitCode run(Console console) throws LabFault {
+    ExitCode run(Console console) throws LocalServerException {
         options.check(scenarios.get(), versions.get());
         var reports = new ArrayList<DrillReport>();
         try {
@@ -55,7 +55,7 @@ final class DrillMatrixCommand extends Command {
             Files.writeString(out.get().resolve("junit.xml"), DrillJunit.render(reports), StandardCharsets.UTF_8);
             Files.writeString(out.get().resolve("drills.json"), DrillView.json(reports), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw Ended.unwritten(out.get(), e);
+            throw CommandExitException.unwritten(out.get(), e);
         }
         return options.place.show(console, reports);
     }

@@ -2,7 +2,7 @@ package io.stretchc.cli;
 
 import io.stretchc.application.rehearsal.DrillRequest;
 import io.stretchc.application.rehearsal.DrillScenario;
-import io.stretchc.lab.process.LabFault;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownReleases;
 import java.util.List;
@@ -20,7 +20,7 @@ final class DrillOptions extends Options {
     final DrillPlace place = with(new DrillPlace());
 
     /** The options as a request. */
-    DrillRequest request() throws LabFault {
+    DrillRequest request() throws LocalServerException {
         return place.request(to.get(), lost.get(), killApply.get(), rate.get());
     }
 

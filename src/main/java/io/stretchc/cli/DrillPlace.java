@@ -4,7 +4,7 @@ import io.stretchc.application.rehearsal.CommandLineProgram;
 import io.stretchc.application.rehearsal.DrillRequest;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.lab.process.LabFault;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.rehearsal.report.DrillReport;
 import io.stretchc.render.DrillText;
 import io.stretchc.render.DrillView;
@@ -27,7 +27,8 @@ final class DrillPlace extends Options {
     }
 
     /** The options as a request. */
-    DrillRequest request(@Nullable String to, @Nullable String lost, boolean killApply, int rate) throws LabFault {
+    DrillRequest request(@Nullable String to, @Nullable String lost, boolean killApply, int rate)
+            throws LocalServerException {
         return new DrillRequest(
                 to, lost, killApply, rate, network.ports.get(), network.own.get(), network.distance(), keep.get());
     }

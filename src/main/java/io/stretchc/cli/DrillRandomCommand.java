@@ -3,7 +3,7 @@ package io.stretchc.cli;
 import io.stretchc.application.rehearsal.DrillRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.lab.process.LabFault;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.rehearsal.report.DrillReport;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ final class DrillRandomCommand extends Command {
     private final DrillPlace place = with(new DrillPlace());
 
     @Override
-    ExitCode run(Console console) throws LabFault {
+    ExitCode run(Console console) throws LocalServerException {
         within(1, 10_000, nights);
         List<DrillReport> reports = new DrillRun(
                         console, DrillPlace.PROGRAM, place.request(null, null, false, 1), file.get(), version.get())

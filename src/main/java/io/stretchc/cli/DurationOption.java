@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Age;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -18,6 +18,6 @@ final class DurationOption implements ITypeConverter<Duration> {
                 .filter(a -> !a.none() && a.nanoseconds().compareTo(LONGEST) <= 0)
                 .map(a -> Duration.ofNanos(a.nanoseconds().longValue()))
                 .orElseThrow(() -> new TypeConversionException(
-                        Quote.of(value) + " is not a duration such as 30s or 5m, at most 7d"));
+                        Messages.of(value) + " is not a duration such as 30s or 5m, at most 7d"));
     }
 }

@@ -5,8 +5,8 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.schema.TopologyKey;
 import io.stretchc.render.Explanation;
 import java.util.Arrays;
@@ -66,7 +66,7 @@ final class ExplainCommand extends Command {
         String hint = Nearest.question(wanted, codes().toList());
         return console.end(
                 ExitCode.USAGE,
-                "there is no code " + Quote.of(name.get()) + "." + hint + " `stretchc explain` lists all codes.");
+                "there is no code " + Messages.of(name.get()) + "." + hint + " `stretchc explain` lists all codes.");
     }
 
     private static ExitCode key(Console console, String name) {
@@ -83,10 +83,10 @@ final class ExplainCommand extends Command {
         List<String> like = like(topology, path);
         return console.end(
                 ExitCode.USAGE,
-                "there is no key " + Quote.of(name) + ". "
+                "there is no key " + Messages.of(name) + ". "
                         + (like.isEmpty()
                                 ? "`stretchc explain topology` lists the keys, and `stretchc explain` all codes."
-                                : "Did you mean " + Quote.all(like) + "?"));
+                                : "Did you mean " + Messages.all(like) + "?"));
     }
 
     /** The keys that end with this one, or with the known one to which it is nearest. */

@@ -5,7 +5,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +45,7 @@ final class ImportCommand extends Command {
     private final ConnectionOptions connection = with(new ConnectionOptions());
 
     @Override
-    ExitCode run(Console console) throws QueryFault, LoginFault {
+    ExitCode run(Console console) throws QueryFault, CredentialsException {
         var run = new ImportRun(console);
         var login = connection.connection();
         return run.run(files.get(), cluster.get(), version.get(), snapshot.get(), login, output.get(), secrets.get());

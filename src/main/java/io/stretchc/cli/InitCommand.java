@@ -1,11 +1,11 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.compiler.compile.Scaffold;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
 import java.io.IOException;
@@ -84,7 +84,7 @@ final class InitCommand extends Command {
             console.say("wrote " + name + "; next: stretchc validate " + name);
             return ExitCode.OK;
         } catch (IOException | InvalidPathException e) {
-            throw Ended.unwritten(name, e);
+            throw CommandExitException.unwritten(name, e);
         }
     }
 
@@ -102,7 +102,7 @@ final class InitCommand extends Command {
                 .filter(line -> !line.startsWith("#") && !present.contains(line))
                 .toList();
         if (!missing.isEmpty()) {
-            console.say("To keep messages and journals out of Git, add to " + gitignore + ": " + Quote.all(missing));
+            console.say("To keep messages and journals out of Git, add to " + gitignore + ": " + Messages.all(missing));
         }
     }
 }

@@ -4,9 +4,9 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Labs;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,10 +34,10 @@ abstract class LabAction extends Command {
     }
 
     /** Does it, and says what was done. */
-    abstract void act(Console console, Lab lab, List<String> targets) throws LabFault;
+    abstract void act(Console console, Lab lab, List<String> targets) throws LocalServerException;
 
     @Override
-    ExitCode run(Console console) throws LabFault {
+    ExitCode run(Console console) throws LocalServerException {
         Labs labs = Labs.of(console.environment());
         var targets = new ArrayList<>(words.get());
         LabState state = whole ? selection.only(labs, targets) : selection.select(labs, targets);
@@ -49,11 +49,11 @@ abstract class LabAction extends Command {
     }
 
     /** Says which servers an action was about; or something else, if none. */
-    static void say(Console console, String done, List<LabServer> servers, String none) {
+    static void say(Console console, String done, List<LocalServer> servers, String none) {
         console.println(servers.isEmpty() ? none : done + ": " + names(servers));
     }
 
-    static String names(List<LabServer> servers) {
+    static String names(List<LocalServer> servers) {
         return String.join(", ", servers.stream().map(s -> s.name().text()).toList());
     }
 }

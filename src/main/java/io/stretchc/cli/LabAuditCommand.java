@@ -9,14 +9,14 @@ import io.stretchc.lab.ledger.Audit;
 import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.FloorBack;
 import io.stretchc.lab.ledger.Header;
-import io.stretchc.lab.ledger.LedgerFault;
+import io.stretchc.lab.ledger.LedgerException;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.lab.ledger.StreamAudit;
 import io.stretchc.lab.ledger.StreamCopies;
 import io.stretchc.lab.ledger.StreamKind;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.CopyReader;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.render.AuditText;
 import io.stretchc.render.AuditView;
@@ -51,7 +51,7 @@ final class LabAuditCommand extends Command {
             ${DEFAULT-VALUE}).""", new DurationOption(), "20s");
 
     @Override
-    ExitCode run(Console console) throws QueryFault, LoginFault {
+    ExitCode run(Console console) throws QueryFault, CredentialsException {
         try {
             ResolvedTopology topology = target.topology(console);
             LedgerIndex book = book();
@@ -60,11 +60,11 @@ final class LabAuditCommand extends Command {
             if (report.elsewhere(seen.cluster())) {
                 return console.end(
                         ExitCode.REFUSED,
-                        "the ledger " + Quote.of(ledger.get()) + " belongs to the cluster "
-                                + Quote.of(book.header().cluster()) + ", but this cluster is "
-                                + Quote.of(seen.cluster())
+                        "the ledger " + Messages.of(ledger.get()) + " belongs to the cluster "
+                                + Messages.of(book.header().cluster()) + ", but this cluster is "
+                                + Messages.of(seen.cluster())
                                 + "; name the topology, the context or a server of "
-                                + Quote.of(book.header().cluster()) + ".");
+                                + Messages.of(book.header().cluster()) + ".");
             }
             format.get().print(console, () -> AuditView.json(report), s -> AuditText.of(report, s));
             return switch (report.verdict()) {
@@ -72,16 +72,16 @@ final class LabAuditCommand extends Command {
                 case BROKEN -> ExitCode.DIFFERENT;
                 case OPEN -> ExitCode.UNREACHABLE;
             };
-        } catch (LedgerFault e) {
-            return console.end(ExitCode.INVALID, "the ledger " + Quote.of(ledger.get()) + ": " + e.getMessage());
+        } catch (LedgerException e) {
+            return console.end(ExitCode.INVALID, "the ledger " + Messages.of(ledger.get()) + ": " + e.getMessage());
         }
     }
 
-    private LedgerIndex book() throws LedgerFault {
+    private LedgerIndex book() throws LedgerException {
         try (InputStream in = InputFile.open(ledger.get())) {
             return new LedgerCodec().read(in);
         } catch (IOException e) {
-            throw new LedgerFault("It cannot be read: " + e.getMessage() + ".");
+            throw new LedgerException("It cannot be read: " + e.getMessage() + ".");
         }
     }
 
@@ -93,7 +93,7 @@ final class LabAuditCommand extends Command {
     private record Seen(AuditReport report, String cluster) {}
 
     private Seen audit(Console console, @Nullable ResolvedTopology topology, LedgerIndex book)
-            throws QueryFault, LoginFault {
+            throws QueryFault, CredentialsException {
         LabTarget.Account account =
                 target.account(console, topology, book.header().account());
         long end = System.nanoTime() + patience.get().toNanos();

@@ -3,9 +3,9 @@ package io.stretchc.cli;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
+import io.stretchc.lab.process.LocalServerException;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,10 +23,10 @@ final class LabDownCommand extends LabAction {
 
     /** Also removes a lab that is named and whose state is damaged or gone: its directory shows which processes belong to it. */
     @Override
-    ExitCode run(Console console) throws LabFault {
+    ExitCode run(Console console) throws LocalServerException {
         try {
             return super.run(console);
-        } catch (LabFault e) {
+        } catch (LocalServerException e) {
             Optional<LabName> name = selection.name().flatMap(LabName::parse);
             LabHome home = LabHome.of(console.environment());
             if (name.isEmpty() || !home.exists(name.get()) || intact(home, name.get())) {
@@ -41,13 +41,13 @@ final class LabDownCommand extends LabAction {
     private static boolean intact(LabHome home, LabName name) {
         try {
             return home.find(name).isPresent();
-        } catch (LabFault e) {
+        } catch (LocalServerException e) {
             return false;
         }
     }
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LabFault {
+    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
         int ended = lab.down();
         console.println("lab " + lab.state().name() + ": " + ended + " processes ended, everything deleted");
     }

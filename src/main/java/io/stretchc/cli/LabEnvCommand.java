@@ -4,10 +4,10 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Labs;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,17 +30,17 @@ final class LabEnvCommand extends Command {
     private final LabSelection selection = with(new LabSelection());
 
     @Override
-    ExitCode run(Console console) throws LabFault {
+    ExitCode run(Console console) throws LocalServerException {
         LabState lab = selection.only(Labs.of(console.environment()), topology.get());
         LabState.Cluster cluster = lab.backbone();
         String name = account.get() == null ? cluster.system() : account.get();
         if (!name.equals(cluster.system()) && !cluster.accounts().contains(name)) {
-            throw LabFault.invalid("The lab has no account " + Quote.of(name) + "; it has " + Quote.of(cluster.system())
-                    + " and " + Quote.all(cluster.accounts()) + ".");
+            throw LocalServerException.invalid("The lab has no account " + Messages.of(name) + "; it has "
+                    + Messages.of(cluster.system()) + " and " + Messages.all(cluster.accounts()) + ".");
         }
         String urls = Lab.members(lab).stream()
                 .filter(s -> s.cluster().equals(cluster.name()))
-                .map(LabServer::url)
+                .map(LocalServer::url)
                 .collect(Collectors.joining(","));
         export(console, "NATS_URL", urls);
         export(console, "NATS_USER", cluster.userIn(name));

@@ -4,12 +4,12 @@ import static io.stretchc.platform.json.JsonResult.fields;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.lab.binary.BinaryFault;
+import io.stretchc.lab.binary.BinaryException;
 import io.stretchc.lab.binary.BinaryFinder;
 import io.stretchc.lab.binary.ServerBinary;
 import io.stretchc.lab.binary.SourceName;
 import io.stretchc.lab.binary.WantedVersion;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class LabFetchCommand extends Command {
     private final Value<ViewFormat> format = option("--format F", "text or json.", ViewFormat.text);
 
     @Override
-    ExitCode run(Console console) throws BinaryFault {
+    ExitCode run(Console console) throws BinaryException {
         checkUsage();
         var finder = new BinaryFinder(console.environment(), console::say, InstantSource.system());
         return list.get() ? list(finder, console) : fetch(finder, console);
@@ -52,8 +52,8 @@ final class LabFetchCommand extends Command {
         // not a converter: picocli calls an argument that a converter refuses "unmatched", without the reason
         versions = names.get().stream()
                 .map(n -> WantedVersion.parse(n)
-                        .orElseThrow(() ->
-                                misuse(Quote.of(n) + " is neither a release such as 2.12.15 nor a line such as 2.12.")))
+                        .orElseThrow(() -> misuse(
+                                Messages.of(n) + " is neither a release such as 2.12.15 nor a line such as 2.12.")))
                 .toList();
         if (versions.isEmpty() && !list.get()) {
             throw misuse("a VERSION such as 2.12.15 is missing; `--list` shows the binaries on this machine.");
@@ -69,7 +69,7 @@ final class LabFetchCommand extends Command {
         }
     }
 
-    private ExitCode list(BinaryFinder finder, Console console) throws BinaryFault {
+    private ExitCode list(BinaryFinder finder, Console console) throws BinaryException {
         List<ServerBinary> here = finder.findAll().stream()
                 .filter(b -> versions.isEmpty() || versions.stream().anyMatch(v -> v.matches(b.version())))
                 .toList();
@@ -89,7 +89,7 @@ final class LabFetchCommand extends Command {
         for (WantedVersion version : versions) {
             try {
                 had.add(from.get() == null ? finder.fetch(version) : finder.fetchFrom(from.get(), version.lowest()));
-            } catch (BinaryFault e) {
+            } catch (BinaryException e) {
                 missing.add(version.toString());
                 console.end(ExitCode.of(e), e.getMessage());
             }

@@ -2,8 +2,8 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Targets;
 import java.util.List;
 
@@ -18,8 +18,8 @@ final class LabFillCommand extends LabAction {
     private final Value<Boolean> undo = flag("--undo", "Move them back to a disk with room; nothing is deleted.");
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LabFault {
-        List<LabServer> servers = new Targets(lab.state()).servers(named);
+    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
+        List<LocalServer> servers = new Targets(lab.state()).servers(named);
         lab.fill(servers, undo.get());
         say(console, undo.get() ? "with room again" : "almost full", servers, "");
     }

@@ -2,7 +2,7 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
+import io.stretchc.lab.process.LocalServerException;
 import java.util.List;
 
 /** {@code stretchc lab heal}: the end of a partition. */
@@ -18,7 +18,7 @@ final class LabHealCommand extends LabAction {
     }
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LabFault {
+    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
         console.println(lab.heal() == 0 ? "nothing was cut" : "all cuts undone");
     }
 }

@@ -2,7 +2,7 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Processes;
 import io.stretchc.lab.process.Targets;
 import java.util.List;
@@ -17,7 +17,7 @@ final class LabKillCommand extends LabAction {
             """);
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LabFault {
+    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
         say(console, "killed", Processes.kill(new Targets(lab.state()).everything(named)), "none of them was running");
     }
 }

@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.lab.LoadSites;
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.lab.ledger.Counted;
@@ -13,8 +13,8 @@ import io.stretchc.lab.load.LoadPlan;
 import io.stretchc.lab.load.LoadProgress;
 import io.stretchc.lab.load.StreamSetup;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Fault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.diag.StretchcException;
 import io.stretchc.nats.JnatsLoadTransport;
 import io.stretchc.platform.system.OnExit;
 import io.stretchc.render.Columns;
@@ -69,7 +69,7 @@ final class LabLoadCommand extends Command {
             How long to wait at the end for acks that are still open (default: ${DEFAULT-VALUE}).""", new DurationOption(), "60s");
 
     @Override
-    ExitCode run(Console console) throws Fault {
+    ExitCode run(Console console) throws StretchcException {
         checkUsage();
         String run = Long.toString(InstantSource.system().millis(), 36);
         Path file = Objects.requireNonNullElse(ledger.get(), Path.of("load-" + run + ".jsonl"));
@@ -78,11 +78,11 @@ final class LabLoadCommand extends Command {
         } catch (FileAlreadyExistsException e) {
             return console.end(
                     ExitCode.INVALID,
-                    "the ledger " + Quote.of(file)
+                    "the ledger " + Messages.of(file)
                             + " exists already, and a ledger belongs to a single run;"
                             + " name another with --ledger.");
         } catch (IOException e) {
-            throw Ended.unwritten(file, e);
+            throw CommandExitException.unwritten(file, e);
         }
     }
 
@@ -91,7 +91,7 @@ final class LabLoadCommand extends Command {
         within(1, 200, writers);
         for (String kind : kinds.get()) {
             if (!List.of("r1", "r3", "kv", "wq", "none").contains(kind)) {
-                throw misuse(Quote.of(kind) + " is not one of the streams r1, r3, kv, wq.");
+                throw misuse(Messages.of(kind) + " is not one of the streams r1, r3, kv, wq.");
             }
         }
         if (setups(3).isEmpty()) {
@@ -100,7 +100,7 @@ final class LabLoadCommand extends Command {
     }
 
     private ExitCode load(Console console, @Nullable ResolvedTopology topology, String run, Path file)
-            throws Fault, IOException {
+            throws StretchcException, IOException {
         LabTarget.Account account = target.account(console, topology, null);
         Optional<LabState> lab = target.lab(console, topology);
         int servers = topology == null ? 3 : topology.backbone().voters().size();
@@ -126,14 +126,14 @@ final class LabLoadCommand extends Command {
                     journal.flush();
                     console.waits(progress(p));
                 });
-            } catch (Fault e) {
+            } catch (StretchcException e) {
                 journal.discard(); // unless something was sent
                 throw e;
             } finally {
                 onExit.close();
             }
         }
-        console.say("the ledger is " + Quote.of(file));
+        console.say("the ledger is " + Messages.of(file));
         console.print(table(counted, console.screen()));
         return ExitCode.OK;
     }
@@ -143,13 +143,13 @@ final class LabLoadCommand extends Command {
         Columns table = screen.table().add("stream", "attempts", "acks", "timeouts", "refusals", "taken");
         streams.forEach((stream, c) -> {
             var counts = Stream.of(c.attempts(), c.acks(), c.timeouts(), c.refusals(), c.taken());
-            table.add(Stream.concat(Stream.of(Quote.plain(stream)), counts.map(String::valueOf))
+            table.add(Stream.concat(Stream.of(Messages.plain(stream)), counts.map(String::valueOf))
                     .toArray(String[]::new));
         });
         Counted all = streams.values().stream().reduce(new Counted(), Counted::plus);
         return table.text("")
                 + all.commonest()
-                        .map(reason -> "Most refusals: " + Quote.plain(reason) + " ("
+                        .map(reason -> "Most refusals: " + Messages.plain(reason) + " ("
                                 + all.reasons().get(reason) + " of " + all.refusals() + ")\n")
                         .orElse("");
     }

@@ -4,11 +4,11 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Labs;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Targets;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,17 +24,17 @@ final class LabLogsCommand extends Command {
     private final Value<Integer> lines = option("--lines N", "Number of lines for each server (default: 20).", 20);
 
     @Override
-    ExitCode run(Console console) throws LabFault {
+    ExitCode run(Console console) throws LocalServerException {
         atLeast(1, lines);
         Labs labs = Labs.of(console.environment());
         var named = new ArrayList<>(targets.get());
         LabState lab = selection.select(labs, named);
-        List<LabServer> servers = named.isEmpty() ? lab.servers() : new Targets(lab).everything(named);
-        for (LabServer server : servers) {
+        List<LocalServer> servers = named.isEmpty() ? lab.servers() : new Targets(lab).everything(named);
+        for (LocalServer server : servers) {
             List<String> log = Lab.log(server, lines.get());
             if (!log.isEmpty()) {
                 console.println("== " + server.name() + " (" + server.role().title() + "), " + server.log());
-                log.forEach(l -> console.println(Quote.sentence(l)));
+                log.forEach(l -> console.println(Messages.sentence(l)));
             }
         }
         return ExitCode.OK;

@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
 import io.stretchc.lab.process.Distance;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Age;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +24,12 @@ final class LabNetworkOptions extends Options {
 
     /** The distance between sites, if one was given. */
     @Nullable
-    Distance distance() throws LabFault {
+    Distance distance() throws LocalServerException {
         if (delay.get() == null && jitter.get() == null && loss.get() == null) {
             return null;
         }
         if (!own.get()) {
-            throw LabFault.invalid(
+            throw LocalServerException.invalid(
                     "--delay, --jitter and --loss need --netns: without it, all servers share one network interface.");
         }
         return Distance.of(
@@ -51,7 +51,7 @@ final class LabNetworkOptions extends Options {
         @Override
         public Double convert(String value) {
             if (!value.matches("\\d{1,3}(\\.\\d{1,6})?%?")) {
-                throw new TypeConversionException(Quote.of(value) + " is not a percentage such as 1% or 0.5%");
+                throw new TypeConversionException(Messages.of(value) + " is not a percentage such as 1% or 0.5%");
             }
             return Double.valueOf(value.replace("%", ""));
         }

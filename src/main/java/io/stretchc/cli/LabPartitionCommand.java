@@ -2,8 +2,8 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Targets;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,17 +24,17 @@ final class LabPartitionCommand extends LabAction {
     }
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LabFault {
-        var groups = new ArrayList<List<LabServer>>();
+    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
+        var groups = new ArrayList<List<LocalServer>>();
         for (String side : String.join(",", named).split("\\|", -1)) {
-            List<LabServer> group = new Targets(lab.state()).everything(List.of(side));
+            List<LocalServer> group = new Targets(lab.state()).everything(List.of(side));
             if (group.isEmpty()) {
-                throw LabFault.invalid("A cut needs servers on both sides, as in 'emea|us'.");
+                throw LocalServerException.invalid("A cut needs servers on both sides, as in 'emea|us'.");
             }
             groups.add(group);
         }
         if (groups.size() < 2) {
-            throw LabFault.invalid("A cut needs two sides with a bar between them, as in 'emea|us'.");
+            throw LocalServerException.invalid("A cut needs two sides with a bar between them, as in 'emea|us'.");
         }
         for (int i = 0; i < groups.size(); i++) {
             for (int j = i + 1; j < groups.size(); j++) {

@@ -3,10 +3,10 @@ package io.stretchc.cli;
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Targets;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,13 +27,13 @@ final class LabRunCommand extends LabAction {
     }
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LabFault {
+    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
         Role role = Stream.of(Role.ARBITER, Role.STAND_IN, Role.REPLACEMENT)
                 .filter(r -> r.title().equals(named.get(0)))
                 .findFirst()
-                .orElseThrow(() -> LabFault.invalid(Quote.of(named.get(0))
+                .orElseThrow(() -> LocalServerException.invalid(Messages.of(named.get(0))
                         + " is not a role that `lab run` can start; those are arbiter, stand-in and replacement."));
-        var servers = new ArrayList<LabServer>();
+        var servers = new ArrayList<LocalServer>();
         for (String name : named.subList(1, named.size())) {
             servers.add(new Targets(lab.state()).reserve(role, name));
         }

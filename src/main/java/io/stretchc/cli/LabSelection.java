@@ -1,9 +1,9 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Labs;
-import io.stretchc.lab.process.LabFault;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.language.diag.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,12 +21,12 @@ final class LabSelection extends Options {
     }
 
     /** Selects the lab of a command that takes nothing but its topology. */
-    LabState only(Labs labs, List<String> topology) throws LabFault {
+    LabState only(Labs labs, List<String> topology) throws LocalServerException {
         var rest = new ArrayList<>(topology);
         LabState selected = select(labs, rest);
         if (!rest.isEmpty()) {
-            throw LabFault.invalid(
-                    Quote.of(rest.get(0)) + " is not a topology file. To choose a lab by its name, use `--lab`.");
+            throw LocalServerException.invalid(
+                    Messages.of(rest.get(0)) + " is not a topology file. To choose a lab by its name, use `--lab`.");
         }
         return selected;
     }
@@ -36,11 +36,11 @@ final class LabSelection extends Options {
      *
      * @param words the arguments of the command line; a topology file among them selects the lab, and is removed
      */
-    LabState select(Labs labs, List<String> words) throws LabFault {
+    LabState select(Labs labs, List<String> words) throws LocalServerException {
         Optional<String> file =
                 words.stream().filter(w -> w.matches("(?s).*\\.ya?ml")).findFirst();
         if (file.isPresent() && !Files.exists(Path.of(file.get()))) {
-            throw LabFault.invalid("There is no topology " + Quote.of(file.get()) + ".");
+            throw LocalServerException.invalid("There is no topology " + Messages.of(file.get()) + ".");
         }
         file.ifPresent(words::remove);
         if (lab.get() != null || file.isEmpty()) {
@@ -51,7 +51,8 @@ final class LabSelection extends Options {
                 .filter(l -> l.topology().equals(made))
                 .toList();
         if (same.isEmpty()) {
-            throw LabFault.invalid("There is no lab of " + made + " on this machine; `stretchc lab up` starts one.");
+            throw LocalServerException.invalid(
+                    "There is no lab of " + made + " on this machine; `stretchc lab up` starts one.");
         }
         return Labs.one(same);
     }

@@ -2,12 +2,12 @@ package io.stretchc.cli;
 
 import io.stretchc.application.lab.Readiness;
 import io.stretchc.application.session.Console;
-import io.stretchc.lab.binary.BinaryFault;
+import io.stretchc.lab.binary.BinaryException;
 import io.stretchc.lab.binary.BinaryFinder;
 import io.stretchc.lab.binary.WantedVersion;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Targets;
 import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
@@ -31,8 +31,8 @@ final class LabStartCommand extends LabAction {
             nats-server release that they run from now on; fetched if this machine does not have it.""", new VersionOption());
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LabFault {
-        List<LabServer> servers = new Targets(lab.state()).servers(named);
+    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
+        List<LocalServer> servers = new Targets(lab.state()).servers(named);
         if (version.get() != null) {
             servers = changed(console, lab, servers, version.get());
         }
@@ -42,19 +42,19 @@ final class LabStartCommand extends LabAction {
         }
     }
 
-    private static List<LabServer> changed(Console console, Lab lab, List<LabServer> servers, ServerVersion version)
-            throws LabFault {
+    private static List<LocalServer> changed(Console console, Lab lab, List<LocalServer> servers, ServerVersion version)
+            throws LocalServerException {
         try {
             Path binary = new BinaryFinder(console.environment(), console::say, InstantSource.system())
                     .fetch(WantedVersion.exactly(version))
                     .executable();
-            var changed = new ArrayList<LabServer>();
-            for (LabServer server : servers) {
+            var changed = new ArrayList<LocalServer>();
+            for (LocalServer server : servers) {
                 changed.add(lab.change(server, version, binary));
             }
             return changed;
-        } catch (BinaryFault e) {
-            throw LabFault.refused(e.line());
+        } catch (BinaryException e) {
+            throw LocalServerException.refused(e.line());
         }
     }
 }

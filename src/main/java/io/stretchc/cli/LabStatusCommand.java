@@ -4,8 +4,8 @@ import io.stretchc.application.lab.LabView;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Labs;
-import io.stretchc.lab.process.LabFault;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServerException;
 import java.util.List;
 
 /** {@code stretchc lab status}: the processes of labs. */
@@ -22,7 +22,7 @@ final class LabStatusCommand extends Command {
     private final Value<ViewFormat> format = option("--format F", "text or json.", ViewFormat.text);
 
     @Override
-    ExitCode run(Console console) throws LabFault {
+    ExitCode run(Console console) throws LocalServerException {
         Labs labs = Labs.of(console.environment());
         List<LabState> shown = selection.name().isPresent() || !topology.get().isEmpty()
                 ? List.of(selection.only(labs, topology.get()))

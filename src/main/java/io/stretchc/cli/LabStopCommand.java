@@ -2,8 +2,8 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Processes;
 import io.stretchc.lab.process.Targets;
 import java.time.Duration;
@@ -20,8 +20,8 @@ final class LabStopCommand extends LabAction {
             Seconds to wait at most (default: 180); closing client connections can take two minutes.""", 180);
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LabFault {
-        List<LabServer> servers = new Targets(lab.state()).everything(named);
+    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
+        List<LocalServer> servers = new Targets(lab.state()).everything(named);
         say(console, "stopped", Processes.stop(servers, Duration.ofSeconds(timeout.get())), "none of them was running");
     }
 }

@@ -3,9 +3,9 @@ package io.stretchc.cli;
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Login;
-import io.stretchc.nats.LoginFault;
 import io.stretchc.nats.Logins;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,21 +24,22 @@ final class LabTarget extends Options {
      * Reads the topology and reports its faults; without one, takes the topology of the lab that is meant, if that is clear.
      */
     @Nullable
-    ResolvedTopology topology(Console console) throws LoginFault {
+    ResolvedTopology topology(Console console) throws CredentialsException {
         return Command.read(
                 console,
                 file.get() != null ? file.get() : connection.ofLab(console).orElse(null));
     }
 
     /** The lab that runs the cluster, if there is one. */
-    Optional<LabState> lab(Console console, @Nullable ResolvedTopology topology) throws LoginFault {
+    Optional<LabState> lab(Console console, @Nullable ResolvedTopology topology) throws CredentialsException {
         return connection.connection().lab(console, topology);
     }
 
     /**
      * Chooses the login: of the named account, else of the only one. A login that options alone describe is assumed to be to the account of the streams.
      */
-    Account account(Console console, @Nullable ResolvedTopology topology, @Nullable String wanted) throws LoginFault {
+    Account account(Console console, @Nullable ResolvedTopology topology, @Nullable String wanted)
+            throws CredentialsException {
         Logins logins = connection.connection().logins(console, topology);
         String name = account.get() == null ? wanted : account.get();
         if (logins.accounts().isEmpty() && account.get() == null) {
@@ -46,15 +47,16 @@ final class LabTarget extends Options {
         }
         if (name == null || name.isEmpty()) {
             if (logins.accounts().size() != 1) {
-                throw new LoginFault("There are logins to "
-                        + Quote.all(logins.accounts().keySet()) + "; name the account of the streams with --account.");
+                throw new CredentialsException(
+                        "There are logins to " + Messages.all(logins.accounts().keySet())
+                                + "; name the account of the streams with --account.");
             }
             name = logins.accounts().firstKey();
         }
         Login login = logins.accounts().get(name);
         if (login == null) {
-            throw new LoginFault("There is no login to the account " + Quote.of(name) + ", only to "
-                    + Quote.all(logins.accounts().keySet()) + "; give one with --account-context.");
+            throw new CredentialsException("There is no login to the account " + Messages.of(name) + ", only to "
+                    + Messages.all(logins.accounts().keySet()) + "; give one with --account-context.");
         }
         return new Account(name, login, logins);
     }

@@ -13,17 +13,17 @@ import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.binary.BinaryFault;
+import io.stretchc.lab.binary.BinaryException;
 import io.stretchc.lab.binary.BinaryFinder;
 import io.stretchc.lab.binary.ServerBinary;
 import io.stretchc.lab.binary.WantedVersion;
 import io.stretchc.lab.process.Distance;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
 import io.stretchc.lab.process.LabName;
 import io.stretchc.lab.process.LabPlan;
-import io.stretchc.lab.process.LabServer;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownReleases;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ final class LabUpCommand extends Command {
     private final Value<Integer> timeout = option("--timeout S", "Seconds to wait at most (default: 120).", 120);
 
     @Override
-    ExitCode run(Console console) throws LabFault, BinaryFault {
+    ExitCode run(Console console) throws LocalServerException, BinaryException {
         Distance distance = network.distance();
         if (network.own.get() && network.ports.get() != null) {
             throw misuse("With --netns every server has an address and the topology's ports, so that --ports has no"
@@ -77,7 +77,7 @@ final class LabUpCommand extends Command {
         LabName lab = name.get() == null
                 ? LabName.ofCluster(topology.backbone().name())
                 : LabName.parse(name.get())
-                        .orElseThrow(() -> LabFault.invalid(Quote.of(String.valueOf(name.get()))
+                        .orElseThrow(() -> LocalServerException.invalid(Messages.of(String.valueOf(name.get()))
                                 + " cannot name a lab: letters, digits, `_`, `-` and `.` can."));
         Map<ServerVersion, ServerBinary> binaries = binaries(console, topology, wanted);
         ResolvedTopology oldest = onOldest(console, topology, binaries);
@@ -101,18 +101,18 @@ final class LabUpCommand extends Command {
     }
 
     private ExitCode up(Console console, Lab lab, ResolvedTopology topology, boolean fresh, Instant start)
-            throws LabFault {
-        List<LabServer> members = Lab.members(lab.state());
-        List<LabServer> started;
+            throws LocalServerException {
+        List<LocalServer> members = Lab.members(lab.state());
+        List<LocalServer> started;
         try {
             started = lab.start(members);
-        } catch (LabFault e) {
+        } catch (LocalServerException e) {
             if (fresh) {
                 lab.down(); // a lab that could not begin leaves nothing behind
             }
             throw e;
         }
-        console.waits(Quote.count(started.size(), "server") + " of the lab started");
+        console.waits(Messages.count(started.size(), "server") + " of the lab started");
         boolean complete = true;
         if (!noWait.get()) {
             var readiness = new Readiness(console, lab, Duration.ofSeconds(timeout.get()), Lab.connected(topology));
@@ -124,7 +124,7 @@ final class LabUpCommand extends Command {
         }
         console.print(LabView.text(List.of(lab.state()), console.screen()));
         console.say("lab " + lab.state().name() + (noWait.get() ? ": started, in " : ": ready, in ")
-                + Quote.seconds(Duration.between(start, Instant.now()).toNanos()));
+                + Messages.seconds(Duration.between(start, Instant.now()).toNanos()));
         return complete ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
@@ -137,7 +137,7 @@ final class LabUpCommand extends Command {
                     .filter(w -> !w.line())
                     .map(WantedVersion::lowest);
             if (version.isEmpty()) {
-                throw misuse(Quote.of(text) + " is not a release such as 2.12.15 or us_1=2.12.15.");
+                throw misuse(Messages.of(text) + " is not a release such as 2.12.15 or us_1=2.12.15.");
             }
             if (KnownReleases.skips(version.get())) {
                 throw misuse(VersionOption.skipped(version.get()) + ".");
@@ -157,7 +157,7 @@ final class LabUpCommand extends Command {
 
     private Map<ServerVersion, ServerBinary> binaries(
             Console console, ResolvedTopology topology, Map<String, ServerVersion> wanted)
-            throws LabFault, BinaryFault {
+            throws LocalServerException, BinaryException {
         List<ServerModel> servers =
                 topology.clusters().stream().flatMap(c -> c.all()).toList();
         for (String target : wanted.keySet()) {
@@ -165,7 +165,7 @@ final class LabUpCommand extends Command {
                     && servers.stream()
                             .noneMatch(s -> s.name().text().equals(target)
                                     || (s.site() != null && s.site().text().equals(target)))) {
-                throw LabFault.invalid("--server-version names " + Quote.of(target)
+                throw LocalServerException.invalid("--server-version names " + Messages.of(target)
                         + ", but the topology has no such server or site.");
             }
         }
@@ -174,7 +174,8 @@ final class LabUpCommand extends Command {
         for (ServerModel server : servers) {
             ServerVersion version = version(server, wanted, topology);
             if (version == null) {
-                throw LabFault.invalid("The topology does not declare a nats-server version; give --server-version.");
+                throw LocalServerException.invalid(
+                        "The topology does not declare a nats-server version; give --server-version.");
             }
             if (!binaries.containsKey(version)) {
                 binaries.put(version, finder.fetch(WantedVersion.exactly(version)));
@@ -185,10 +186,11 @@ final class LabUpCommand extends Command {
 
     /** Configurations are compiled for the oldest release that runs, since it refuses settings that it does not know. */
     private ResolvedTopology onOldest(
-            Console console, ResolvedTopology topology, Map<ServerVersion, ServerBinary> binaries) throws LabFault {
+            Console console, ResolvedTopology topology, Map<ServerVersion, ServerBinary> binaries)
+            throws LocalServerException {
         ServerVersion oldest = binaries.keySet().stream()
                 .min(Comparator.naturalOrder())
-                .orElseThrow(() -> LabFault.invalid("The topology has no servers to run."));
+                .orElseThrow(() -> LocalServerException.invalid("The topology has no servers to run."));
         return oldest.equals(topology.backbone().version())
                 ? topology
                 : TopologyLoader.read(console, file.get(), oldest);

@@ -11,7 +11,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CensusText;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.cluster.status.Survey;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import org.jspecify.annotations.Nullable;
 
 /** Options of the commands that compare a live cluster, or a snapshot of one, with a topology. */
@@ -22,11 +22,11 @@ final class LookOptions extends Options {
 
     /** What a command does with the topology and the cluster. */
     interface Comparison {
-        ExitCode run(LiveTopology topology, LiveSource live) throws QueryFault, LoginFault;
+        ExitCode run(LiveTopology topology, LiveSource live) throws QueryFault, CredentialsException;
     }
 
     /** Reads the topology, and compares. */
-    ExitCode compare(Console console, String file, Comparison comparison) throws QueryFault, LoginFault {
+    ExitCode compare(Console console, String file, Comparison comparison) throws QueryFault, CredentialsException {
         LiveTopology topology =
                 live() ? LiveTopology.load(file, console, connection.connection()) : LiveTopology.load(file, console);
         try (var live = new LiveSource(connection.connection(), console, topology.topology())) {
@@ -45,12 +45,12 @@ final class LookOptions extends Options {
     }
 
     /** Observes the cluster, or reads the snapshot. */
-    ClusterSnapshot look(Console console, LiveSource live) throws QueryFault, LoginFault {
+    ClusterSnapshot look(Console console, LiveSource live) throws QueryFault, CredentialsException {
         return snapshot.get() == null ? live.look() : SnapshotFile.read(snapshot.get(), console);
     }
 
     /** Observes every partition of a live cluster, for commands that report a split-brain instead of refusing. */
-    Survey survey(Console console, LiveTopology topology, LiveSource live) throws QueryFault, LoginFault {
+    Survey survey(Console console, LiveTopology topology, LiveSource live) throws QueryFault, CredentialsException {
         return live() ? live.survey() : Survey.of(topology.topology(), look(console, live));
     }
 

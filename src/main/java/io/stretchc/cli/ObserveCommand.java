@@ -1,7 +1,7 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.application.session.SnapshotFile;
@@ -11,8 +11,8 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.status.CensusText;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Fault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.diag.StretchcException;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -40,12 +40,12 @@ final class ObserveCommand extends Command {
     private final ConnectionOptions connection = with(new ConnectionOptions());
 
     @Override
-    ExitCode run(Console console) throws Fault {
+    ExitCode run(Console console) throws StretchcException {
         ResolvedTopology topology = read(console, file.get());
         return write(console, look(console, topology), topology);
     }
 
-    private ClusterSnapshot look(Console console, @Nullable ResolvedTopology topology) throws Fault {
+    private ClusterSnapshot look(Console console, @Nullable ResolvedTopology topology) throws StretchcException {
         if (archive.get() != null) {
             return ArchiveReader.read(archive.get(), LiveCluster.expected(topology));
         }
@@ -59,7 +59,7 @@ final class ObserveCommand extends Command {
         try {
             SnapshotFile.write(snapshot, output.get(), console);
         } catch (IOException e) {
-            throw Ended.unwritten(output.get(), e);
+            throw CommandExitException.unwritten(output.get(), e);
         }
         Census census = Census.of(snapshot, topology == null ? null : Census.Roll.of(topology));
         summary(console, snapshot);
@@ -70,17 +70,17 @@ final class ObserveCommand extends Command {
     private static void summary(Console console, ClusterSnapshot snapshot) {
         String leader = snapshot.meta().now().leader() == null
                 ? "no meta leader"
-                : "meta leader " + Quote.of(snapshot.meta().now().leader());
+                : "meta leader " + Messages.of(snapshot.meta().now().leader());
         long led = snapshot.streams().stream()
                 .filter(s -> s.now().leader() != null)
                 .count();
-        console.say("cluster " + Quote.of(snapshot.cluster()) + ": "
-                + Quote.count(snapshot.members().size(), "server") + ", " + leader + " of "
-                + Quote.count(snapshot.meta().size(), "member") + ", "
-                + Quote.count(snapshot.streams().size(), "stream") + " (" + led + " with a leader), "
-                + Quote.count(snapshot.gaps().size(), "gap"));
+        console.say("cluster " + Messages.of(snapshot.cluster()) + ": "
+                + Messages.count(snapshot.members().size(), "server") + ", " + leader + " of "
+                + Messages.count(snapshot.meta().size(), "member") + ", "
+                + Messages.count(snapshot.streams().size(), "stream") + " (" + led + " with a leader), "
+                + Messages.count(snapshot.gaps().size(), "gap"));
         for (Gap gap : snapshot.gaps().stream().limit(MOST_GAPS).toList()) {
-            console.say("  not seen: " + Quote.plain(gap.subject()) + ": " + Quote.sentence(gap.reason()));
+            console.say("  not seen: " + Messages.plain(gap.subject()) + ": " + Messages.sentence(gap.reason()));
         }
         if (snapshot.gaps().size() > MOST_GAPS) {
             console.say("  and " + (snapshot.gaps().size() - MOST_GAPS) + " more");

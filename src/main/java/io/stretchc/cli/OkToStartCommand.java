@@ -4,8 +4,8 @@ import io.stretchc.application.boot.BootRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.TopologyLoader;
-import io.stretchc.compiler.conf.ConfFault;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.nats.CredentialsException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code stretchc ok-to-start}: whether a server may start after a boot. */
@@ -24,7 +24,7 @@ final class OkToStartCommand extends Command {
     private final ConnectionOptions connection = with(new ConnectionOptions());
 
     @Override
-    ExitCode run(Console console) throws ConfFault, LoginFault {
+    ExitCode run(Console console) throws ConfException, CredentialsException {
         String file = topology(given.get(), connection, console);
         return new BootRun(console, connection.connection(), TopologyLoader.read(console, file, null))
                 .run(config.get());

@@ -12,7 +12,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -57,7 +57,7 @@ final class OkToStopCommand extends Command {
     private final LookOptions options = with(new LookOptions());
 
     @Override
-    ExitCode run(Console console) throws QueryFault, LoginFault {
+    ExitCode run(Console console) throws QueryFault, CredentialsException {
         atLeast(1, looks);
         atLeast(1, max);
         if (!options.live() && then.get()) {
@@ -69,7 +69,8 @@ final class OkToStopCommand extends Command {
                 (topology, live) -> then.get() ? await(console, topology, live) : ask(console, topology, live));
     }
 
-    private ExitCode ask(Console console, LiveTopology topology, LiveSource live) throws QueryFault, LoginFault {
+    private ExitCode ask(Console console, LiveTopology topology, LiveSource live)
+            throws QueryFault, CredentialsException {
         var seen = new ArrayList<ClusterSnapshot>();
         int wanted = options.live() ? looks.get() : 1;
         while (true) {
@@ -109,7 +110,8 @@ final class OkToStopCommand extends Command {
         }
     }
 
-    private ExitCode await(Console console, LiveTopology topology, LiveSource live) throws QueryFault, LoginFault {
+    private ExitCode await(Console console, LiveTopology topology, LiveSource live)
+            throws QueryFault, CredentialsException {
         long end = System.nanoTime() + timeout.get().toNanos();
         int good = 0;
         while (true) {

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ abstract class Options {
         String[] words = names.split(" (?!-)", 2);
         OptionSpec.Builder option = OptionSpec.builder(words[0].split(", ", -1));
         String label = words.length == 1 ? "" : words[1];
-        return option.paramLabel(label).hideParamSyntax(label.contains(",")).description(Quote.joined(says));
+        return option.paramLabel(label).hideParamSyntax(label.contains(",")).description(Messages.joined(says));
     }
 
     final Value<Boolean> flag(String name, String says) {
@@ -104,7 +104,7 @@ abstract class Options {
             return known.stream()
                     .filter(w -> w.toString().equalsIgnoreCase(value.replace('_', '-')))
                     .findFirst()
-                    .orElseThrow(() -> new TypeConversionException(Quote.of(value) + " is not one of "
+                    .orElseThrow(() -> new TypeConversionException(Messages.of(value) + " is not one of "
                             + String.join(", ", known.stream().map(T::toString).toList())));
         }
     }
@@ -151,7 +151,7 @@ abstract class Options {
         return PositionalParamSpec.builder()
                 .index(before + further)
                 .paramLabel(label)
-                .description(Quote.joined(says));
+                .description(Messages.joined(says));
     }
 
     /** A fault of the command line, which is reported with the synopsis of the command. */
@@ -170,7 +170,7 @@ abstract class Options {
         if (given != null && (given.longValue() < least || given.longValue() > most)) {
             String name = ((OptionSpec) option.spec()).longestName();
             String range = most == Long.MAX_VALUE ? "at least " + least : "a number from " + least + " to " + most;
-            throw misuse(Quote.text("`%s` must be %s.", name, range));
+            throw misuse(Messages.text("`%s` must be %s.", name, range));
         }
     }
 

@@ -7,7 +7,7 @@ import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.files.Change;
 import io.stretchc.compiler.files.OutputDirectory;
-import io.stretchc.compiler.files.OutputFault;
+import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
 import io.stretchc.render.UnifiedDiff;
@@ -43,7 +43,7 @@ record OutputWriter(Console console, OutputOptions options) {
         try {
             List<Job> jobs = jobs(loaded, compiler, whole);
             return options.check.get() ? compare(jobs) : apply(jobs);
-        } catch (OutputFault e) {
+        } catch (OutputException e) {
             say(e.code(), String.valueOf(e.getMessage()));
             console.say("    fix: " + e.fix());
             return e.code() == Code.FS101 ? ExitCode.INVALID : ExitCode.REFUSED;
@@ -52,7 +52,7 @@ record OutputWriter(Console console, OutputOptions options) {
 
     private List<Job> jobs(
             List<TopologyLoader.Loaded> loaded, Function<ResolvedTopology, List<ConfigFile>> compiler, boolean whole)
-            throws OutputFault {
+            throws OutputException {
         var jobs = new ArrayList<Job>();
         var owners = new TreeMap<String, String>();
         for (TopologyLoader.Loaded file : loaded) {
@@ -62,7 +62,7 @@ record OutputWriter(Console console, OutputOptions options) {
             String source = file.source().name();
             String owner = owners.putIfAbsent(cluster, source);
             if (owner != null) {
-                throw OutputFault.of(
+                throw OutputException.of(
                         Code.FS102, """
                         The topologies %s and %s both compile into %s.
 
@@ -73,7 +73,7 @@ record OutputWriter(Console console, OutputOptions options) {
         return jobs;
     }
 
-    private Job job(String cluster, String source, List<ConfigFile> files, boolean whole) throws OutputFault {
+    private Job job(String cluster, String source, List<ConfigFile> files, boolean whole) throws OutputException {
         SortedMap<String, String> texts = new TreeMap<>();
         files.forEach(f -> texts.put(f.path().substring(cluster.length() + 1), f.text()));
         @Nullable Path name = Path.of(source).getFileName();
@@ -113,7 +113,7 @@ record OutputWriter(Console console, OutputOptions options) {
         return settings ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
-    private ExitCode apply(List<Job> jobs) throws OutputFault {
+    private ExitCode apply(List<Job> jobs) throws OutputException {
         for (Job job : jobs) {
             job.directory().apply(job.changes());
             long removed = count(job, Change.Kind.REMOVE);

@@ -1,14 +1,14 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.Convergence;
-import io.stretchc.application.plan.DueChoice;
+import io.stretchc.application.plan.ConfigChangePlanner;
 import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +38,11 @@ final class PlanCommand extends PlanAsked {
             Upgrade all servers to this release of nats-server, one at a time.""", new VersionOption());
 
     @Override
-    ExitCode run(Console console) throws LoginFault {
+    ExitCode run(Console console) throws CredentialsException {
         if (files.get().size() > 1) {
             String word = files.get().get(0);
-            throw misuse("There is no scenario " + Quote.of(word) + "." + Nearest.question(word, PlanScenario.names()));
+            throw misuse(
+                    "There is no scenario " + Messages.of(word) + "." + Nearest.question(word, PlanScenario.names()));
         }
         if (Stream.of(lost.get(), away.get(), stop.get(), targets.get())
                                 .filter(l -> !l.isEmpty())
@@ -58,9 +59,13 @@ final class PlanCommand extends PlanAsked {
         if (release.get() != null) {
             return making.make(making.upgrade(release.get(), false));
         }
-        var change = new Convergence(console, from.get(), targets.get(), false);
+        var change = new ConfigChangePlanner(console, from.get(), targets.get(), false);
         return targets.get().isEmpty()
-                ? making.due(change, new DueChoice.Answers(lost.get(), away.get()), technique.get(), backups.get())
+                ? making.due(
+                        change,
+                        new RecommendationPresenter.Answers(lost.get(), away.get()),
+                        technique.get(),
+                        backups.get())
                 : making.make(change);
     }
 

@@ -1,10 +1,10 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.Convergence;
+import io.stretchc.application.plan.ConfigChangePlanner;
 import io.stretchc.application.plan.PlanMaking;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.Scenario;
@@ -50,7 +50,7 @@ final class PlanScenario extends PlanAsked {
 
                     Restores the quorum of the meta group, moves streams to survivors, and removes the dead servers,
                     in the order that the running nats-server version needs.""",
-                    (o, making, console) -> PlanMaking.of(new Scenario.Recover(LostTogether.named(o.lost.get()))),
+                    (o, making, console) -> PlanMaking.of(new Scenario.Recover(FailureScope.named(o.lost.get()))),
                     "--lost us ",
                     "--lost us_1,us_2,emea_1 ",
                     "--lost us --backups backups "),
@@ -61,7 +61,7 @@ final class PlanScenario extends PlanAsked {
                     Plan how to go on without a site that will come back with its data.
 
                     Restores the quorum of the meta group. No server is removed, and streams stay where they are.""",
-                    (o, making, console) -> PlanMaking.of(new Scenario.Bridge(LostTogether.named(o.lost.get()))),
+                    (o, making, console) -> PlanMaking.of(new Scenario.Bridge(FailureScope.named(o.lost.get()))),
                     "--lost us "),
             new Word(
                     "restore",
@@ -71,7 +71,7 @@ final class PlanScenario extends PlanAsked {
 
                     Its servers join, streams and leaders come home, and the reserves that took its place are removed.""",
                     (o, making, console) ->
-                            PlanMaking.of(new Scenario.Restore(LostTogether.named(o.site.get()), o.sameNames.get())),
+                            PlanMaking.of(new Scenario.Restore(FailureScope.named(o.site.get()), o.sameNames.get())),
                     "--site us "),
             new Word(
                     "return",
@@ -81,7 +81,7 @@ final class PlanScenario extends PlanAsked {
 
                     Its servers start with their stores, streams get all their replicas back, and the reserves that
                     bridged its absence are removed.""",
-                    (o, making, console) -> PlanMaking.of(new Scenario.Return(LostTogether.named(o.site.get()))),
+                    (o, making, console) -> PlanMaking.of(new Scenario.Return(FailureScope.named(o.site.get()))),
                     "--site us "),
             new Word(
                     "readmit",
@@ -93,11 +93,16 @@ final class PlanScenario extends PlanAsked {
                     name.""",
                     (o, making, console) -> PlanMaking.of(new Scenario.Readmit(o.servers(), o.keepStores.get())),
                     "us_1 "),
-            new Word("purge", "--from", """
+            new Word(
+                    "purge",
+                    "--from",
+                    """
                     Plan how to remove every trace of servers that the topology does not declare.
 
                     They may be members of the meta group, peers of streams and consumers, servers that still run, and
-                    reserves that are no longer needed.""", (o, making, console) -> Convergence.purge(console, o.from.get()), ""),
+                    reserves that are no longer needed.""",
+                    (o, making, console) -> ConfigChangePlanner.purge(console, o.from.get()),
+                    ""),
             new Word(
                     "fallback",
                     "--stream --undo",
@@ -140,14 +145,20 @@ final class PlanScenario extends PlanAsked {
                     and leave, and streams move and change their number of replicas.
 
                     One change at a time, and no group loses its quorum. `stretchc diff` shows what the change means.""",
-                    (o, making, console) -> new Convergence(console, o.from.get(), o.targets.get(), o.restart.get()),
+                    (o, making, console) ->
+                            new ConfigChangePlanner(console, o.from.get(), o.targets.get(), o.restart.get()),
                     "--from before.yaml ",
                     ""),
-            new Word("failback", "", """
+            new Word(
+                    "failback",
+                    "",
+                    """
                     Plan how leaders and streams come back to servers that were evacuated and run again.
 
                     First the servers get their own tags again, last the arbiters that joined for the evacuation
-                    leave. Like `plan converge`, it also carries out every other change of the topology.""", (o, making, console) -> new Convergence(console, null, List.of(), false), ""),
+                    leave. Like `plan converge`, it also carries out every other change of the topology.""",
+                    (o, making, console) -> new ConfigChangePlanner(console, null, List.of(), false),
+                    ""),
             new Word(
                     "upgrade",
                     "--to! --direct",

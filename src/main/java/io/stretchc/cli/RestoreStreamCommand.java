@@ -3,9 +3,9 @@ package io.stretchc.cli;
 import io.stretchc.application.backup.RestoreRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ final class RestoreStreamCommand extends Command {
     private final ConnectionOptions connection = with(new ConnectionOptions());
 
     @Override
-    ExitCode run(Console console) throws QueryFault, LoginFault, BackupFault {
+    ExitCode run(Console console) throws QueryFault, CredentialsException, BackupException {
         within(1, 5, replicas);
         return new RestoreRun(
                         console,

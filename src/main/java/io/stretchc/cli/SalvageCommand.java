@@ -3,7 +3,7 @@ package io.stretchc.cli;
 import io.stretchc.application.backup.SalvageRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.ServerVersion;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ final class SalvageCommand extends Command {
     private final Value<String> out = needed("--out DIR", "Directory of the backup.");
 
     @Override
-    ExitCode run(Console console) throws QueryFault, BackupFault {
+    ExitCode run(Console console) throws QueryFault, BackupException {
         atLeast(0, after);
         if (name.get() != null && !name.get().matches("[A-Za-z0-9_-]{1,255}")) {
             throw misuse("`--as` must consist of letters, digits, `_` and `-`.");

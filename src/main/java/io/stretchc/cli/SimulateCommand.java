@@ -15,12 +15,12 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.render.JsonSurvival;
 import io.stretchc.render.MarkdownSurvival;
@@ -60,7 +60,7 @@ final class SimulateCommand extends Command {
     private final ConnectionOptions connection = with(new ConnectionOptions());
 
     @Override
-    ExitCode run(Console console) throws QueryFault, LoginFault {
+    ExitCode run(Console console) throws QueryFault, CredentialsException {
         atLeast(0, failures);
         if (live.get() && snapshot.get() != null) {
             throw misuse("--live and --snapshot cannot be used together: one observes a live cluster, the other reads a"
@@ -93,7 +93,8 @@ final class SimulateCommand extends Command {
         return ExitCode.OK;
     }
 
-    private @Nullable ClusterSnapshot seen(Console console, LiveTopology topology) throws QueryFault, LoginFault {
+    private @Nullable ClusterSnapshot seen(Console console, LiveTopology topology)
+            throws QueryFault, CredentialsException {
         if (snapshot.get() != null) {
             return SnapshotFile.read(snapshot.get(), console);
         }
@@ -117,7 +118,7 @@ final class SimulateCommand extends Command {
             } else if (allServers.contains(new ServerName(name))) {
                 servers.add(new ServerName(name));
             } else {
-                throw misuse(Quote.text(
+                throw misuse(Messages.text(
                         "--lose: the topology has no site or server `%s`; it has %s and %s.",
                         name, allSites, allServers));
             }

@@ -1,12 +1,12 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** The option that names an earlier snapshot of the same cluster. */
@@ -20,11 +20,11 @@ final class SinceOption extends Options {
         ClusterSnapshot before = since.get() == null ? null : SnapshotFile.read(since.get(), console);
         if (before != null
                 && !before.cluster().equals(topology.topology().backbone().name())) {
-            throw new Ended(
+            throw new CommandExitException(
                     ExitCode.INVALID,
-                    "The snapshot of --since is of the cluster " + Quote.of(before.cluster())
+                    "The snapshot of --since is of the cluster " + Messages.of(before.cluster())
                             + ", but the topology is of "
-                            + Quote.of(topology.topology().backbone().name())
+                            + Messages.of(topology.topology().backbone().name())
                             + "; give a snapshot of the same cluster.");
         }
         return before;

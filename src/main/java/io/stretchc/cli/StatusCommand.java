@@ -1,12 +1,12 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.backup.SavedStreams;
-import io.stretchc.application.plan.DueChoice;
+import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.change.survival.Reserve;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.Census;
@@ -14,10 +14,10 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CensusText;
 import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
-import io.stretchc.cluster.status.Generations;
+import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.Survey;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.render.JsonStatus;
 import io.stretchc.render.MetricsStatus;
 import io.stretchc.render.TextStatus;
@@ -60,7 +60,7 @@ final class StatusCommand extends Command {
     private final LookOptions options = with(new LookOptions());
 
     @Override
-    ExitCode run(Console console) throws QueryFault, LoginFault, BackupFault {
+    ExitCode run(Console console) throws QueryFault, CredentialsException, BackupException {
         within(1, 3600, watch);
         if (watch.get() != null && !options.live()) {
             throw misuse(
@@ -87,7 +87,8 @@ final class StatusCommand extends Command {
         });
     }
 
-    private ExitCode once(View view, LiveSource live, @Nullable SavedStreams saved) throws QueryFault, LoginFault {
+    private ExitCode once(View view, LiveSource live, @Nullable SavedStreams saved)
+            throws QueryFault, CredentialsException {
         Console console = view.console();
         Survey survey = options.survey(console, view.topology(), live);
         ClusterSnapshot seen = survey.snapshot();
@@ -96,7 +97,7 @@ final class StatusCommand extends Command {
             return ExitCode.REFUSED;
         }
         ClusterStatus status = view.status(survey);
-        Generations.of(view.topology().topology(), seen).notes().forEach(console::say);
+        ReplacementResolver.of(view.topology().topology(), seen).notes().forEach(console::say);
         console.print(
                 format.get() == Format.openmetrics
                         ? MetricsStatus.render(
@@ -118,7 +119,7 @@ final class StatusCommand extends Command {
             return census.twoClusters()
                     ? nothing("refused", String.join(" ", CensusText.of(census)))
                     : render(view.console(), view.status(survey));
-        } catch (QueryFault | LoginFault e) {
+        } catch (QueryFault | CredentialsException e) {
             return nothing("out of reach", e.getMessage());
         }
     }
@@ -131,7 +132,7 @@ final class StatusCommand extends Command {
             String typed) {
         ClusterStatus status(Survey survey) {
             ClusterSnapshot seen = survey.snapshot();
-            var next = DueChoice.next(console, topology, seen, typed);
+            var next = RecommendationPresenter.next(console, topology, seen, typed);
             return StatusReader.read(topology.adopting(seen).topology(), survey, before, typed, next);
         }
     }

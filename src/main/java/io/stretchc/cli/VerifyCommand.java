@@ -7,13 +7,13 @@ import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.Configurations;
-import io.stretchc.cluster.status.Evidence;
 import io.stretchc.cluster.status.Finding;
-import io.stretchc.cluster.status.Generations;
 import io.stretchc.cluster.status.Invariants;
+import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.Verdict;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.render.VerifyView;
 import java.time.Duration;
 import java.util.List;
@@ -46,13 +46,13 @@ final class VerifyCommand extends Command {
     private final LookOptions options = with(new LookOptions());
 
     @Override
-    ExitCode run(Console console) throws QueryFault, LoginFault {
+    ExitCode run(Console console) throws QueryFault, CredentialsException {
         String file = topology(given.get(), options.connection, console);
         return options.compare(console, file, (topology, live) -> verify(console, topology, live, options.typed(file)));
     }
 
     private ExitCode verify(Console console, LiveTopology topology, LiveSource live, String typed)
-            throws QueryFault, LoginFault {
+            throws QueryFault, CredentialsException {
         ClusterSnapshot before = since.read(console, topology);
         ClusterSnapshot now = options.survey(console, topology, live).snapshot();
         Configurations running = RunningSettings.of(topology, now, configurations.get(), console);
@@ -62,9 +62,10 @@ final class VerifyCommand extends Command {
             if (LookOptions.refuses(console, there.census(now))) {
                 return ExitCode.REFUSED;
             }
-            List<Finding> findings = Invariants.judge(new Evidence(there.topology(), now, earlier, before, running));
+            List<Finding> findings =
+                    Invariants.judge(new CheckContext(there.topology(), now, earlier, before, running));
             if (!options.live() || looks == LOOKS || !worthALook(findings) || !Watcher.pause(BETWEEN_LOOKS)) {
-                Generations.of(topology.topology(), now).notes().forEach(console::say);
+                ReplacementResolver.of(topology.topology(), now).notes().forEach(console::say);
                 var view = VerifyView.of(topology.topology(), findings);
                 format.get().print(console, view::json, view::text);
                 if (format.get() == ViewFormat.text) {

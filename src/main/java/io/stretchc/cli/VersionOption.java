@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownReleases;
 import picocli.CommandLine.ITypeConverter;
@@ -21,6 +21,6 @@ final class VersionOption implements ITypeConverter<ServerVersion> {
     /** Says that there is no such release, and which ones are next to it. */
     static String skipped(ServerVersion version) {
         return "nats-server " + version + " was never released; the releases next to it are "
-                + Quote.all(KnownReleases.nextTo(version));
+                + Messages.all(KnownReleases.nextTo(version));
     }
 }

@@ -2,8 +2,8 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
-import io.stretchc.language.diag.Quote;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
@@ -19,7 +19,7 @@ final class WrongUsage implements CommandLine.IParameterExceptionHandler {
         PrintWriter err = command.getErr();
         String message = e instanceof UnmatchedArgumentException unmatched
                 ? unmatched(unmatched, command)
-                : Quote.sentence(String.valueOf(e.getMessage()));
+                : Messages.sentence(String.valueOf(e.getMessage()));
         err.println("stretchc: " + message);
         boolean lost = !command.getSubcommands().isEmpty()
                 && command.getCommandSpec().positionalParameters().isEmpty()
@@ -37,7 +37,7 @@ final class WrongUsage implements CommandLine.IParameterExceptionHandler {
         String first = e.getUnmatched().get(0);
         if (first.startsWith("-") && first.length() > 1) {
             String name = first.replaceFirst("=.*", "");
-            return "There is no option " + Quote.of(name) + "."
+            return "There is no option " + Messages.of(name) + "."
                     + Nearest.question(
                             name, command.getCommandSpec().optionsMap().keySet());
         }
@@ -48,12 +48,12 @@ final class WrongUsage implements CommandLine.IParameterExceptionHandler {
                     : first.matches(".+\\.ya?ml")
                             ? "plan " + ShownWord.of(first)
                             : lab != null && lab.getSubcommands().containsKey(first) ? "lab " + first : "";
-            return "There is no command " + Quote.of(first) + "."
+            return "There is no command " + Messages.of(first) + "."
                     + (meant.isEmpty()
                             ? Nearest.question(first, command.getSubcommands().keySet())
                             : " Did you mean `" + meant + "`?");
         }
-        return Quote.of(first) + " is an unexpected argument.";
+        return Messages.of(first) + " is an unexpected argument.";
     }
 
     /** Parses a whole number; the library's own message would be "not an int". */
@@ -63,7 +63,7 @@ final class WrongUsage implements CommandLine.IParameterExceptionHandler {
             try {
                 return Integer.valueOf(value);
             } catch (NumberFormatException e) {
-                throw new TypeConversionException(Quote.of(value) + " is not a whole number");
+                throw new TypeConversionException(Messages.of(value) + " is not a whole number");
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.stretchc.codec;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -112,7 +112,7 @@ public final class CanonicalYaml {
         boolean word = plain.length > 0 && letter(plain[0]);
         for (byte b : plain) {
             if (b < ' ' || b > '~' || b == '"' || b == '\\') { // those of other characters are negative
-                return (" " + Quote.json(text) + "\n").getBytes(StandardCharsets.UTF_8);
+                return (" " + Messages.json(text) + "\n").getBytes(StandardCharsets.UTF_8);
             }
             word = word && (letter(b) || (b >= '0' && b <= '9') || b == '_' || b == '.' || b == '-');
         }

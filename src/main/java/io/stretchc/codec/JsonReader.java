@@ -3,7 +3,7 @@ package io.stretchc.codec;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -97,7 +97,7 @@ public final class JsonReader {
     }
 
     private static FormatException twice(String key) {
-        return new FormatException("it has " + Quote.of(key) + " twice in one place");
+        return new FormatException("it has " + Messages.of(key) + " twice in one place");
     }
 
     private Object value(@Nullable Form form, boolean part) throws IOException {

@@ -1,6 +1,6 @@
 package io.stretchc.nats;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
@@ -62,14 +62,14 @@ record CertificateNames(List<String> hosts, List<String> addresses) {
 
     /** Why a server with this certificate is none of these, and what to do, as the end of a sentence. */
     String refusal(List<String> wanted) {
-        String not = "not for " + Quote.all(wanted);
+        String not = "not for " + Messages.all(wanted);
         if (hosts.isEmpty() && addresses.isEmpty()) {
             return "its certificate names no host (it has no `subjectAltName`), " + not
                     + ". Give the server a certificate with its name";
         }
         List<String> names = Stream.concat(hosts.stream(), addresses.stream()).toList();
-        return "its certificate is for " + Quote.all(names) + ", " + not
+        return "its certificate is for " + Messages.all(names) + ", " + not
                 + ", so another machine may have answered. If the server is the right one, as behind a forwarded port, say"
-                + " so with `--tls-name " + Quote.plain(names.get(0)) + "`";
+                + " so with `--tls-name " + Messages.plain(names.get(0)) + "`";
     }
 }

@@ -6,7 +6,7 @@ import io.nats.client.Connection;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Threads;
@@ -121,7 +121,7 @@ public final class ClusterLock implements AutoCloseable {
         }
         List<ServerName> unconfirmed = withoutRoundTrip(servers);
         if (!unconfirmed.isEmpty()) {
-            return new State.Unknown(Quote.text(
+            return new State.Unknown(Messages.text(
                     "%s did not respond within %s s, and another apply may be connected there.",
                     unconfirmed, ROUND_TRIP_TIMEOUT.toSeconds()));
         }
@@ -151,7 +151,7 @@ public final class ClusterLock implements AutoCloseable {
                 return rejected();
             }
         }
-        return new State.Unknown(Quote.text("""
+        return new State.Unknown(Messages.text("""
                 A client subscribes to `%s` in the system account, but does not respond. It may be an apply that is
                 suspended or whose machine is unreachable, or a subscriber to `>`.""", subject));
     }
@@ -172,7 +172,7 @@ public final class ClusterLock implements AutoCloseable {
     }
 
     private State rejected() {
-        return new State.Unknown(Quote.text("""
+        return new State.Unknown(Messages.text("""
                 The server answered `%s`. The system user must be allowed to publish and subscribe to
                 `STRETCHC.APPLY.*`.""", query.connection().getLastError()));
     }

@@ -5,7 +5,7 @@ import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
 import java.security.cert.CertPathValidatorException;
@@ -85,7 +85,7 @@ public final class Connector {
         try {
             check(login, heard);
             return more.apply(options(login, heard)).errorListener(watch).build();
-        } catch (LoginFault e) {
+        } catch (CredentialsException e) {
             throw QueryFault.login(e.getMessage());
         }
     }
@@ -116,7 +116,7 @@ public final class Connector {
     }
 
     /** Returns whether the login asks for TLS, by its settings or by an address. */
-    private static boolean wantsTls(Login login) throws LoginFault {
+    private static boolean wantsTls(Login login) throws CredentialsException {
         boolean wants = login.tls().wanted();
         for (String url : login.urls()) {
             wants |= ServerAddress.of(url).tls();
@@ -125,7 +125,7 @@ public final class Connector {
     }
 
     /** Finds a reason why a login cannot work before it is tried. */
-    private static void check(Login login, List<Greeting> heard) throws QueryFault, LoginFault {
+    private static void check(Login login, List<Greeting> heard) throws QueryFault, CredentialsException {
         boolean offered =
                 heard.stream().map(Greeting::info).anyMatch(i -> i == null || i.isTLSRequired() || i.isTLSAvailable());
         if (wantsTls(login) && !offered) {
@@ -138,7 +138,7 @@ public final class Connector {
         }
     }
 
-    private static Options.Builder options(Login login, List<Greeting> heard) throws LoginFault {
+    private static Options.Builder options(Login login, List<Greeting> heard) throws CredentialsException {
         List<String> greeted = heard.stream().map(Greeting::url).toList();
         var urls = new ArrayList<>(greeted);
         login.urls().stream().filter(u -> !greeted.contains(u)).forEach(urls::add);
@@ -167,7 +167,7 @@ public final class Connector {
         return options;
     }
 
-    private static void authenticate(Options.Builder options, Credentials credentials) throws LoginFault {
+    private static void authenticate(Options.Builder options, Credentials credentials) throws CredentialsException {
         if (credentials instanceof Credentials.UserPassword user) {
             options.userInfo(user.user(), user.password());
         } else if (credentials instanceof Credentials.Token token) {
@@ -192,11 +192,11 @@ public final class Connector {
 
     private static QueryFault wrongCredentials(Login login, List<Greeting> heard) {
         return QueryFault.login("The server at " + place(heard) + " refuses the credentials ("
-                + Quote.plain(login.credentials().toString()) + ").");
+                + Messages.plain(login.credentials().toString()) + ").");
     }
 
     private static QueryFault slowAuthentication(List<Greeting> heard, Duration last) {
-        return QueryFault.unreachable(Quote.text("""
+        return QueryFault.unreachable(Messages.text("""
                 Authentication with the server at %s was too slow to tell whether the credentials are valid: %s attempts
                 failed, the last after %s ms. This machine or the server is probably overloaded. Run the command again,
                 or raise `authorization.timeout` on the servers.""", place(heard), AUTH_ATTEMPTS, last.toMillis()));
@@ -227,7 +227,7 @@ public final class Connector {
             return login.tls().ca() == null
                     ? "Java does not trust the authority of its certificate; name the authority with --tlsca"
                     : "its certificate was not issued by the authority in "
-                            + Quote.of(login.tls().ca());
+                            + Messages.of(login.tls().ca());
         }
         if (text.contains("expired")
                 || text.contains("certificate_required")

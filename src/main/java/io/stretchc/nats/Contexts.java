@@ -2,8 +2,8 @@ package io.stretchc.nats;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Directories;
 import java.nio.file.Files;
@@ -30,13 +30,13 @@ public record Contexts(Map<String, String> environment) {
                     ? Optional.empty()
                     : Optional.of(TextFile.read("file", file.toString()).strip())
                             .filter(n -> !n.isEmpty());
-        } catch (LoginFault e) {
+        } catch (CredentialsException e) {
             return Optional.empty(); // no context is selected, as in the CLI
         }
     }
 
     /** The login of a context, given by name or by the path of a {@code .json} file. */
-    public Login load(String name) throws LoginFault {
+    public Login load(String name) throws CredentialsException {
         return load(name, null);
     }
 
@@ -45,18 +45,18 @@ public record Contexts(Map<String, String> environment) {
      *
      * @param password replaces that of the context, if its user has one; null to keep it
      */
-    public Login load(String name, @Nullable String password) throws LoginFault {
+    public Login load(String name, @Nullable String password) throws CredentialsException {
         String file = file(name);
         return login(name, TextFile.read("context file", file), password);
     }
 
     /** The login of a context that is in no file. */
-    public Login of(String name, String context) throws LoginFault {
+    public Login of(String name, String context) throws CredentialsException {
         return login(name, context, null);
     }
 
-    private Login login(String name, String text, @Nullable String password) throws LoginFault {
-        var fields = new References("The context " + Quote.of(name), environment);
+    private Login login(String name, String text, @Nullable String password) throws CredentialsException {
+        var fields = new References("The context " + Messages.of(name), environment);
         JsonNode context = tree(fields, text);
         for (String field : NOT_HERE) {
             if (!text(context, field).isEmpty()) {
@@ -77,15 +77,16 @@ public record Contexts(Map<String, String> environment) {
         return new Login(addresses, credentials, tls, inbox.isEmpty() ? null : inbox, api);
     }
 
-    private String file(String name) throws LoginFault {
+    private String file(String name) throws CredentialsException {
         if (name.endsWith(".json") && isFile(name)) {
             return name;
         }
         if (name.isEmpty() || name.contains("..") || name.matches("(?s).*[/\\\\\0].*")) {
-            throw new LoginFault("There is no context " + Quote.of(name)
+            throw new CredentialsException("There is no context " + Messages.of(name)
                     + ": this is neither the name of a context nor a .json file.");
         }
-        Path home = home().orElseThrow(() -> new LoginFault("The directory of contexts is unknown: HOME is not set."));
+        Path home = home().orElseThrow(
+                        () -> new CredentialsException("The directory of contexts is unknown: HOME is not set."));
         Path file = home.resolve("context").resolve(name + ".json");
         if (!Files.isRegularFile(file)) {
             List<String> known = Directories.list(home.resolve("context")).stream()
@@ -95,8 +96,8 @@ public record Contexts(Map<String, String> environment) {
                     .sorted()
                     .toList();
             String hint = Nearest.question(name, known);
-            throw new LoginFault(
-                    "There is no context " + Quote.of(name) + "; there are: " + Quote.all(known) + "." + hint);
+            throw new CredentialsException(
+                    "There is no context " + Messages.of(name) + "; there are: " + Messages.all(known) + "." + hint);
         }
         return file.toString();
     }
@@ -114,11 +115,11 @@ public record Contexts(Map<String, String> environment) {
     }
 
     /** The credentials in options, which are read like the fields of a context; the names are those of the fields. */
-    public Credentials credentials(Map<String, String> options) throws LoginFault {
+    public Credentials credentials(Map<String, String> options) throws CredentialsException {
         return new References("The login of the options", environment).credentials(f -> options.getOrDefault(f, ""));
     }
 
-    private static JsonNode tree(References fields, String text) throws LoginFault {
+    private static JsonNode tree(References fields, String text) throws CredentialsException {
         try {
             JsonNode tree = JsonText.read(text);
             if (!tree.isObject()) {

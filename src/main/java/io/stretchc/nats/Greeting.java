@@ -59,7 +59,7 @@ public record Greeting(String url, @Nullable ServerInfo info, boolean verifies, 
             return none(url, "the connection was refused");
         } catch (NoRouteToHostException e) {
             return none(url, "there is no route to the host");
-        } catch (IOException | LoginFault | IllegalArgumentException e) {
+        } catch (IOException | CredentialsException | IllegalArgumentException e) {
             return none(url, "the connection broke");
         }
     }

@@ -52,7 +52,7 @@ public final class Greetings {
         InetAddress[] places;
         try {
             places = InetAddress.getAllByName(ServerAddress.of(url).host());
-        } catch (LoginFault e) {
+        } catch (CredentialsException e) {
             came(at, 0, Greeting.none(url, "the address is not valid"));
             return;
         } catch (UnknownHostException e) {

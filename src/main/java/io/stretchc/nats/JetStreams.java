@@ -10,7 +10,7 @@ import io.nats.client.PullSubscribeOptions;
 import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.StreamInfo;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +71,7 @@ record JetStreams(Connection connection, String apiPrefix) {
 
     /** A stream; empty if there is no stream of this name. */
     Optional<StreamInfo> stream(String name, Duration patience) throws QueryFault {
-        return retry("The stream " + Quote.of(name), patience, () -> {
+        return retry("The stream " + Messages.of(name), patience, () -> {
             try {
                 return Optional.of(manage().getStreamInfo(name));
             } catch (JetStreamApiException e) {
@@ -96,7 +96,7 @@ record JetStreams(Connection connection, String apiPrefix) {
             try {
                 return request.make();
             } catch (JetStreamApiException e) {
-                why = Quote.plain(String.valueOf(e.getErrorDescription()));
+                why = Messages.plain(String.valueOf(e.getErrorDescription()));
                 if (e.getErrorCode() < 500 || e.getApiErrorCode() == NO_JETSTREAM) {
                     throw QueryFault.lost(
                             what + " was refused by the cluster: " + why + " (" + e.getApiErrorCode() + ").");

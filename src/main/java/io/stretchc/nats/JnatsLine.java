@@ -12,7 +12,7 @@ import io.nats.client.support.Status;
 import io.stretchc.lab.load.Answer;
 import io.stretchc.lab.load.LoadSite;
 import io.stretchc.lab.load.LoadTransport;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -71,7 +71,7 @@ final class JnatsLine implements LoadTransport.Line {
                 if (a.host().equals(b.host()) && a.port() == b.port()) {
                     return true;
                 }
-            } catch (LoginFault e) {
+            } catch (CredentialsException e) {
                 // an address that is not valid belongs to no site
             }
         }
@@ -114,7 +114,7 @@ final class JnatsLine implements LoadTransport.Line {
         long sequence = ack.path("seq").asLong();
         if (ack.has("error")) {
             return new Answer.Refused(
-                    Quote.plain(ack.path("error").path("description").asText("an error")));
+                    Messages.plain(ack.path("error").path("description").asText("an error")));
         }
         return sequence > 0
                 ? new Answer.Stored(

@@ -14,8 +14,8 @@ import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.load.LoadSite;
 import io.stretchc.lab.load.LoadTransport;
 import io.stretchc.lab.load.StreamSetup;
-import io.stretchc.language.diag.Fault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.diag.StretchcException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,24 +39,25 @@ public record JnatsLoadTransport(Login login, String run, JetStreams account, Li
     }
 
     @Override
-    public Found ensure(StreamSetup setup) throws Fault {
+    public Found ensure(StreamSetup setup) throws StretchcException {
         StreamInfo info = account.stream(setup.name(), PATIENCE).orElse(null);
         if (info == null) {
             if (!setup.create()) {
-                throw new Fault(
-                        Fault.Kind.UNREACHABLE, "There is no stream " + Quote.of(setup.name()) + " in the account.");
+                throw new StretchcException(
+                        StretchcException.Kind.UNREACHABLE,
+                        "There is no stream " + Messages.of(setup.name()) + " in the account.");
             }
             StreamConfiguration wanted = configuration(setup);
             info = account.retry(
-                    "The stream " + Quote.of(setup.name()),
+                    "The stream " + Messages.of(setup.name()),
                     PATIENCE,
                     () -> account.manage().addStream(wanted));
         }
         StreamConfiguration has = info.getConfiguration();
         if (has.getSubjects() == null || has.getSubjects().isEmpty()) {
-            throw new Fault(
-                    Fault.Kind.UNREACHABLE,
-                    "The stream " + Quote.of(setup.name())
+            throw new StretchcException(
+                    StretchcException.Kind.UNREACHABLE,
+                    "The stream " + Messages.of(setup.name())
                             + " has no subjects, as a mirror, so a load cannot send to it.");
         }
         StreamKind kind = has.getRetentionPolicy() != RetentionPolicy.Limits
@@ -111,7 +112,7 @@ public record JnatsLoadTransport(Login login, String run, JetStreams account, Li
                 .ackPolicy(AckPolicy.Explicit)
                 .ackWait(REDELIVERY)
                 .build();
-        return account.retry("The consumer of " + Quote.of(stream), PATIENCE, () -> {
+        return account.retry("The consumer of " + Messages.of(stream), PATIENCE, () -> {
             account.manage().addOrUpdateConsumer(stream, durable);
             return new JnatsTap(account, stream, consumer, account.messages(stream, consumer));
         });

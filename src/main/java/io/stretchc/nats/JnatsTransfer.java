@@ -6,10 +6,10 @@ import io.nats.client.Subscription;
 import io.nats.client.api.Source;
 import io.nats.client.support.Status;
 import io.stretchc.backups.store.Transfer;
-import io.stretchc.backups.store.TransferFault;
+import io.stretchc.backups.store.TransferException;
 import io.stretchc.cluster.observe.JetStreamError;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
 
     @Override
     public String snapshot(String stream, Scope scope, int chunk, int window, Duration quiet, Sink sink)
-            throws TransferFault, IOException {
+            throws TransferException, IOException {
         String inbox = connection.createInbox();
         Subscription pieces = connection.subscribe(inbox);
         try {
@@ -61,13 +61,13 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
             while (true) {
                 Message piece = pieces.nextMessage(quiet);
                 if (piece == null) {
-                    throw new TransferFault(true, "no data came for " + quiet.toSeconds() + " s");
+                    throw new TransferException(true, "no data came for " + quiet.toSeconds() + " s");
                 }
                 if (piece.isStatusMessage() || piece.getData().length == 0) {
                     Status status = piece.getStatus();
                     if (piece.isStatusMessage() && status.getCode() != DONE) {
-                        String why = status.getCode() + " " + Quote.plain(String.valueOf(status.getMessage()));
-                        throw new TransferFault(true, "the server ended the transfer: " + why);
+                        String why = status.getCode() + " " + Messages.plain(String.valueOf(status.getMessage()));
+                        throw new TransferException(true, "the server ended the transfer: " + why);
                     }
                     return answer;
                 }
@@ -79,7 +79,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         } catch (InterruptedException e) {
             throw interrupted();
         } catch (IllegalStateException e) {
-            throw new TransferFault(true, "the connection broke");
+            throw new TransferException(true, "the connection broke");
         } finally {
             if (pieces.isActive()) {
                 pieces.unsubscribe();
@@ -89,7 +89,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
 
     @Override
     public String restore(String stream, String request, Duration patience, Source source)
-            throws TransferFault, IOException {
+            throws TransferException, IOException {
         try {
             String answer = JetStreams.text(ask(apiPrefix + ".STREAM.RESTORE." + stream, request, ANSWER));
             refused(answer);
@@ -114,7 +114,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
             }
             return JetStreams.text(ask(subject, "", patience));
         } catch (IllegalStateException e) {
-            throw new TransferFault(true, "the connection broke");
+            throw new TransferException(true, "the connection broke");
         }
     }
 
@@ -123,7 +123,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
      * it learns which server listens for the pieces (seen on a busy 2.12.15 in a cluster, where {@code nats stream
      * restore} gives up). The restoring server waits for 5 s.
      */
-    private void first(String subject, byte[] piece) throws TransferFault {
+    private void first(String subject, byte[] piece) throws TransferException {
         long end = System.nanoTime() + LISTENING.toNanos();
         while (true) {
             Message answer = answer(connection.requestWithTimeout(subject, piece, ANSWER), ANSWER);
@@ -139,34 +139,34 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
     }
 
     /** Checks the answer to a piece: it is empty if the server took the piece, and otherwise says what is wrong. */
-    private static void taken(CompletableFuture<Message> piece) throws TransferFault {
+    private static void taken(CompletableFuture<Message> piece) throws TransferException {
         String answer = JetStreams.text(await(piece, ANSWER));
         if (!answer.isEmpty()) {
             refused(answer);
         }
     }
 
-    private static void refused(String answer) throws TransferFault {
+    private static void refused(String answer) throws TransferException {
         Optional<String> fault = JetStreamError.in(answer);
         if (fault.isPresent()) {
-            throw new TransferFault(fault.get().startsWith("503/"), Quote.sentence(fault.get()));
+            throw new TransferException(fault.get().startsWith("503/"), Messages.sentence(fault.get()));
         }
     }
 
-    private static String subject(String answer) throws TransferFault {
+    private static String subject(String answer) throws TransferException {
         String subject = JsonText.tree(answer).path("deliver_subject").asText();
         if (subject.isEmpty()) {
-            throw new TransferFault(false, "the server did not say where to send the archive");
+            throw new TransferException(false, "the server did not say where to send the archive");
         }
         return subject;
     }
 
-    private Message ask(String subject, String payload, Duration patience) throws TransferFault {
+    private Message ask(String subject, String payload, Duration patience) throws TransferException {
         return await(
                 connection.requestWithTimeout(subject, payload.getBytes(StandardCharsets.UTF_8), patience), patience);
     }
 
-    private static Message await(CompletableFuture<Message> reply, Duration patience) throws TransferFault {
+    private static Message await(CompletableFuture<Message> reply, Duration patience) throws TransferException {
         Message message = answer(reply, patience);
         if (message == null) {
             throw nobody();
@@ -178,7 +178,8 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
      * The answer; null if no server listens, since the library then cancels the request at once, or if there is none in
      * time.
      */
-    private static @Nullable Message answer(CompletableFuture<Message> reply, Duration patience) throws TransferFault {
+    private static @Nullable Message answer(CompletableFuture<Message> reply, Duration patience)
+            throws TransferException {
         long begun = System.nanoTime();
         try {
             Message message = reply.get(patience.toMillis() + 1000, TimeUnit.MILLISECONDS);
@@ -189,16 +190,16 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
             if (e instanceof CancellationException && System.nanoTime() - begun < patience.toNanos() / 2) {
                 return null;
             }
-            throw new TransferFault(true, "no answer within " + patience.toSeconds() + " s");
+            throw new TransferException(true, "no answer within " + patience.toSeconds() + " s");
         }
     }
 
-    private static TransferFault nobody() {
-        return new TransferFault(true, "no server listens for the archive any more");
+    private static TransferException nobody() {
+        return new TransferException(true, "no server listens for the archive any more");
     }
 
-    private static TransferFault interrupted() {
-        return Threads.interrupted(new TransferFault(false, "it was interrupted"));
+    private static TransferException interrupted() {
+        return Threads.interrupted(new TransferException(false, "it was interrupted"));
     }
 
     @Override

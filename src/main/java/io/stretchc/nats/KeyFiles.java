@@ -17,7 +17,7 @@ public final class KeyFiles {
     private KeyFiles() {}
 
     /** The content of a creds file. */
-    static Credentials creds(String text, String path) throws LoginFault {
+    static Credentials creds(String text, String path) throws CredentialsException {
         Matcher jwt = JWT.matcher(text);
         Matcher seed = SEED.matcher(text);
         if (!jwt.find()) {
@@ -27,7 +27,7 @@ public final class KeyFiles {
     }
 
     /** The content of a file with the seed of a user's nkey. */
-    static Credentials nkey(String text, String path) throws LoginFault {
+    static Credentials nkey(String text, String path) throws CredentialsException {
         Matcher seed = SEED.matcher(text);
         if (!seed.find()) {
             throw TextFile.unreadable("nkey file", path, "it holds no seed of a user; such a seed begins with SU");
@@ -46,7 +46,7 @@ public final class KeyFiles {
     }
 
     /** A file that contains a password on its first line. */
-    public static String password(String path) throws LoginFault {
+    public static String password(String path) throws CredentialsException {
         String line = TextFile.read("password file", path).lines().findFirst().orElse("");
         if (line.isEmpty()) {
             throw TextFile.unreadable("password file", path, "its first line is empty");

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param jwt null for a user that the server knows by its public key
  */
 record KeyLogin(@Nullable NKey key, @Nullable String jwt) implements AuthHandler {
-    static NKey key(String seed) throws LoginFault {
+    static NKey key(String seed) throws CredentialsException {
         try {
             return NKey.fromSeed(seed.strip().toCharArray());
         } catch (IllegalArgumentException e) {
-            throw new LoginFault("The nkey seed is not valid: it must begin with SU and be complete.");
+            throw new CredentialsException("The nkey seed is not valid: it must begin with SU and be complete.");
         }
     }
 

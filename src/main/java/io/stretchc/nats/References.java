@@ -1,7 +1,7 @@
 package io.stretchc.nats;
 
-import io.stretchc.language.diag.Fault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.diag.StretchcException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -23,7 +23,7 @@ record References(String subject, Map<String, String> environment) {
     }
 
     /** The credentials, in the order of the CLI: user, creds, nkey, JWT, token. */
-    Credentials credentials(UnaryOperator<String> field) throws LoginFault {
+    Credentials credentials(UnaryOperator<String> field) throws CredentialsException {
         String user = field.apply("user");
         if (!user.isEmpty()) {
             return new Credentials.UserPassword(user, value("password", field.apply("password")));
@@ -46,7 +46,7 @@ record References(String subject, Map<String, String> environment) {
     }
 
     /** A value, or the value that it refers to. */
-    String value(String field, String reference) throws LoginFault {
+    String value(String field, String reference) throws CredentialsException {
         return switch (scheme(reference)) {
             case "env" -> line(variable(field, reference.substring("env://".length())));
             case "file" -> line(TextFile.read(field + " file", path(reference)));
@@ -62,7 +62,7 @@ record References(String subject, Map<String, String> environment) {
     }
 
     /** The content of the file that a field names, or that its reference resolves to. */
-    String file(String what, String field, String reference) throws LoginFault {
+    String file(String what, String field, String reference) throws CredentialsException {
         return switch (scheme(reference)) {
             case "" -> TextFile.read(what, path(reference));
             default -> value(field, reference);
@@ -80,15 +80,15 @@ record References(String subject, Map<String, String> environment) {
                 scheme(reference).equals("file") ? reference.substring("file://".length()) : reference, environment);
     }
 
-    private String variable(String field, String name) throws LoginFault {
+    private String variable(String field, String name) throws CredentialsException {
         String value = environment.getOrDefault(name, "");
         if (value.isEmpty()) {
-            throw odd("its " + field + " is in the variable " + Quote.of(name) + ", which is not set");
+            throw odd("its " + field + " is in the variable " + Messages.of(name) + ", which is not set");
         }
         return value;
     }
 
-    private String data(String field, String reference) throws LoginFault {
+    private String data(String field, String reference) throws CredentialsException {
         int comma = reference.indexOf(',');
         try {
             if (comma > 0
@@ -102,14 +102,14 @@ record References(String subject, Map<String, String> environment) {
         throw odd("its " + field + " has a form that stretchc does not support");
     }
 
-    private LoginFault elsewhere(String field, String scheme) {
+    private CredentialsException elsewhere(String field, String scheme) {
         return odd("its " + field + " is kept in another program (" + scheme
                 + "://), which stretchc does not read; pass the login with flags");
     }
 
     /** A fault of the login, which is the subject of the sentence. */
-    LoginFault odd(String why) {
-        return new LoginFault(Fault.Kind.INVALID, subject + " cannot be used: " + why + ".");
+    CredentialsException odd(String why) {
+        return new CredentialsException(StretchcException.Kind.INVALID, subject + " cannot be used: " + why + ".");
     }
 
     private static String scheme(String reference) {

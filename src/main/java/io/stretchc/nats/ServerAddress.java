@@ -1,7 +1,7 @@
 package io.stretchc.nats;
 
 import io.stretchc.compiler.resolve.HostPort;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -18,7 +18,7 @@ record ServerAddress(String host, int port, boolean tls) {
     private static final int USUAL_PORT = 4222;
 
     /** Reads an address. */
-    static ServerAddress of(String url) throws LoginFault {
+    static ServerAddress of(String url) throws CredentialsException {
         String text = url.contains("://") ? url : "nats://" + url;
         try {
             var uri = new URI(text.strip());
@@ -41,14 +41,14 @@ record ServerAddress(String host, int port, boolean tls) {
         return new HostPort(host, port).toString();
     }
 
-    private static LoginFault odd(String url) {
-        return new LoginFault("The server address " + Quote.of(shown(url))
+    private static CredentialsException odd(String url) {
+        return new CredentialsException("The server address " + Messages.of(shown(url))
                 + " is not valid; write it as nats://HOST:PORT or tls://HOST:PORT.");
     }
 
     /** An address without user and password, in a form that a message may show. */
     static String shown(String url) {
-        return Quote.plain(bare(url));
+        return Messages.plain(bare(url));
     }
 
     /** An address without user and password. */

@@ -22,7 +22,7 @@ final class Servers extends NatsServerPool {
      *
      * @param there the addresses at which a server was heard
      */
-    Servers(Login login, List<String> there) throws LoginFault {
+    Servers(Login login, List<String> there) throws CredentialsException {
         for (String url : login.urls()) {
             given.add(ServerAddress.of(url).host());
         }

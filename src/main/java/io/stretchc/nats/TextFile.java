@@ -1,7 +1,7 @@
 package io.stretchc.nats;
 
-import io.stretchc.language.diag.Fault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.system.InputFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -15,7 +15,7 @@ final class TextFile {
 
     private TextFile() {}
 
-    static String read(String what, String path) throws LoginFault {
+    static String read(String what, String path) throws CredentialsException {
         try {
             return new String(InputFile.read(InputFile.path(path), LIMIT), StandardCharsets.UTF_8);
         } catch (InputFile.Unreadable e) {
@@ -23,9 +23,10 @@ final class TextFile {
         }
     }
 
-    static LoginFault unreadable(String what, String path, String why) {
-        return new LoginFault(
-                Fault.Kind.INVALID, "The " + what + " " + Quote.of(path) + " cannot be used: " + why + ".");
+    static CredentialsException unreadable(String what, String path, String why) {
+        return new CredentialsException(
+                StretchcException.Kind.INVALID,
+                "The " + what + " " + Messages.of(path) + " cannot be used: " + why + ".");
     }
 
     /** Replaces {@code ~} and variables in a path, as the {@code nats} CLI does. */

@@ -18,17 +18,18 @@ final class TlsSettings {
 
     private TlsSettings() {}
 
-    static SSLContext context(TlsFiles files) throws LoginFault {
+    static SSLContext context(TlsFiles files) throws CredentialsException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keys(files), trust(files), null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
-            throw new LoginFault("TLS cannot be set up with these files.");
+            throw new CredentialsException("TLS cannot be set up with these files.");
         }
     }
 
-    private static TrustManager[] trust(TlsFiles files) throws GeneralSecurityException, IOException, LoginFault {
+    private static TrustManager[] trust(TlsFiles files)
+            throws GeneralSecurityException, IOException, CredentialsException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         KeyStore store = null;
         if (files.ca() != null) {
@@ -42,12 +43,13 @@ final class TlsSettings {
         return factory.getTrustManagers();
     }
 
-    private static KeyManager[] keys(TlsFiles files) throws GeneralSecurityException, IOException, LoginFault {
+    private static KeyManager[] keys(TlsFiles files)
+            throws GeneralSecurityException, IOException, CredentialsException {
         if (files.cert() == null && files.key() == null) {
             return new KeyManager[0];
         }
         if (files.cert() == null || files.key() == null) {
-            throw new LoginFault("A TLS certificate and its key go together; one of them is missing.");
+            throw new CredentialsException("A TLS certificate and its key go together; one of them is missing.");
         }
         List<Certificate> chain = read("certificate", files.cert(), Pem::certificates);
         PrivateKey key = read("private key", files.key(), Pem::key);
@@ -70,7 +72,7 @@ final class TlsSettings {
     }
 
     /** Our own messages begin with "it"; messages of Java do not help an operator. */
-    private static <T> T read(String what, String path, Content<T> content) throws LoginFault {
+    private static <T> T read(String what, String path, Content<T> content) throws CredentialsException {
         String text = TextFile.read(what, path);
         try {
             return content.read(text);

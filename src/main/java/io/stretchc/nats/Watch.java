@@ -2,7 +2,7 @@ package io.stretchc.nats;
 
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ final class Watch implements ErrorListener {
     }
 
     synchronized String lastWords() {
-        return words.isEmpty() ? "" : " (the server says: " + Quote.plain(words) + ")";
+        return words.isEmpty() ? "" : " (the server says: " + Messages.plain(words) + ")";
     }
 
     synchronized @Nullable SSLException tls(@Nullable Throwable cause) {

@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
@@ -117,6 +117,6 @@ record AlikeSteps(int number, int period, List<Step> steps) {
                 .toList();
         return title.substring(0, 1).toUpperCase(Locale.ROOT)
                 + title.substring(1)
-                + (others.isEmpty() ? "" : "; the same for " + Quote.some(others, MOST_NAMES, 2));
+                + (others.isEmpty() ? "" : "; the same for " + Messages.some(others, MOST_NAMES, 2));
     }
 }

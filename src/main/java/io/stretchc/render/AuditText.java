@@ -8,7 +8,7 @@ import io.stretchc.lab.ledger.FloorBack;
 import io.stretchc.lab.ledger.Interval;
 import io.stretchc.lab.ledger.Intervals;
 import io.stretchc.lab.ledger.StreamAudit;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class AuditText {
         for (StreamAudit s : report.streams()) {
             StreamAudit.Counts c = s.counts();
             var cells = new ArrayList<String>();
-            cells.add(Quote.plain(s.stream().name()));
+            cells.add(Messages.plain(s.stream().name()));
             cells.add(Long.toString(c.messages()));
             cells.add(Long.toString(c.acked()));
             long twice = s.duplicated().messages();
@@ -68,13 +68,13 @@ public final class AuditText {
             text.add(
                     findings.isEmpty()
                             ? ""
-                            : "\n" + Quote.plain(s.stream().name()) + " (" + read(s) + ")\n" + findings);
+                            : "\n" + Messages.plain(s.stream().name()) + " (" + read(s) + ")\n" + findings);
         }
         var away = report.moves().stream().filter(m -> !m.home()).limit(SHOWN).toList();
         text.add(away.isEmpty() ? "" : "\n");
         away.forEach(m -> text.line(
                 "At %s the writers of `%s` connected to `%s` in another site",
-                Quote.seconds(m.at()), m.site(), m.server()));
+                Messages.seconds(m.at()), m.site(), m.server()));
         return text.toString();
     }
 
@@ -89,7 +89,7 @@ public final class AuditText {
             case BROKEN ->
                 report.lost() == 0
                         ? "0 acknowledged messages are lost, but a promise was broken: " + broken(report) + "."
-                        : Quote.text(
+                        : Messages.text(
                                 "%s acknowledged [message is|messages are] lost; a promise was broken.", report.lost());
         };
     }
@@ -102,10 +102,10 @@ public final class AuditText {
                 report, s -> s.floorsBack().stream().filter(FloorBack::lasting).count());
         long unexpected = sum(report, s -> s.unexpected().messages());
         return Stream.of(
-                        Quote.text("%s [message|messages] stored twice", twice),
-                        Quote.text("%s [replica differs from its|replicas differ from their] leader", diverged),
-                        Quote.text("%s ack [floor|floors] went back", floors),
-                        Quote.text("%s [message|messages] unknown to the ledger", unexpected))
+                        Messages.text("%s [message|messages] stored twice", twice),
+                        Messages.text("%s [replica differs from its|replicas differ from their] leader", diverged),
+                        Messages.text("%s ack [floor|floors] went back", floors),
+                        Messages.text("%s [message|messages] unknown to the ledger", unexpected))
                 .filter(p -> !p.startsWith("0 "))
                 .collect(Collectors.joining(", "));
     }
@@ -120,12 +120,13 @@ public final class AuditText {
         s.lost().forEach((loss, lost) -> some("lost, " + JsonResult.word(loss), lost));
         when(s.lostMessages() > 0, """
                 RPO: %s messages, %s (from the sending of the first lost message to the ack of the last)
-                """, s.lostMessages(), Quote.seconds(s.rpo()));
+                """, s.lostMessages(), Messages.seconds(s.rpo()));
         s.held().forEach((server, n) -> when(n > 0, "`%s` still has %s of the lost messages", server, n));
         some("stored twice", s.duplicated());
         some("unexpected, not in the ledger", s.unexpected());
         for (Divergence d : s.divergences()) {
-            String first = "the leader has " + Quote.plain(d.atLeader()) + ", it has " + Quote.plain(d.atServer());
+            String first =
+                    "the leader has " + Messages.plain(d.atLeader()) + ", it has " + Messages.plain(d.atServer());
             when(true, """
                     `%s` has diverged from the leader `%s` at %s sequences; the first is %s: %s
                     """, d.server(), s.leader(), d.sequences(), d.sequence(), first);
@@ -134,10 +135,10 @@ public final class AuditText {
         List<FloorBack> dips = s.floorsBack().stream().filter(f -> !f.lasting()).toList();
         dips.stream()
                 .limit(1)
-                .forEach(
-                        f -> when(true, """
+                .forEach(f ->
+                        when(true, """
                 the ack floor of `%s` went back for a while (%s times, first from %s to %s at %s)
-                """, f.consumer(), dips.size(), f.highest(), f.found(), Quote.seconds(f.at())));
+                """, f.consumer(), dips.size(), f.highest(), f.found(), Messages.seconds(f.at())));
         s.floorsBack().stream()
                 .filter(FloorBack::lasting)
                 .forEach(f -> when(
@@ -150,14 +151,14 @@ public final class AuditText {
         when(c.untold() > 0, "it is unknown whether %s acknowledged messages are lost: %s", c.untold(), removed);
         when(c.beyond() > 0, "%s were sent after the end of the ledger", c.beyond());
         when(c.foreign() > 0, "%s messages are from another sender", c.foreign());
-        s.unread().forEach((server, why) -> when(true, "not read: `%s`: %s", server, Quote.sentence(why)));
+        s.unread().forEach((server, why) -> when(true, "not read: `%s`: %s", server, Messages.sentence(why)));
         return found.toString();
     }
 
     @FormatMethod
     private void when(boolean so, @FormatString String line, @Nullable Object... values) {
         if (so) {
-            found.add("  " + Quote.text(line, values) + "\n");
+            found.add("  " + Messages.text(line, values) + "\n");
         }
     }
 
@@ -165,13 +166,20 @@ public final class AuditText {
         List<Interval> list = messages.list();
         String shown = list.stream().limit(SHOWN).map(Object::toString).collect(Collectors.joining(", "));
         String more = list.size() > SHOWN || messages.omitted() > 0 ? " and more" : "";
-        when(messages.messages() > 0, "%s: %s: %s%s", what, Quote.count(messages.messages(), "message"), shown, more);
+        when(
+                messages.messages() > 0,
+                "%s: %s: %s%s",
+                what,
+                Messages.count(messages.messages(), "message"),
+                shown,
+                more);
     }
 
     private static String read(StreamAudit s) {
         String copies = s.copies().entrySet().stream()
-                .map(e ->
-                        Quote.plain(e.getKey()) + (e.getKey().equals(s.leader()) ? ", leader: " : ": ") + e.getValue())
+                .map(e -> Messages.plain(e.getKey())
+                        + (e.getKey().equals(s.leader()) ? ", leader: " : ": ")
+                        + e.getValue())
                 .collect(Collectors.joining("; "));
         return copies.isEmpty() ? "no copy was read" : copies;
     }

@@ -5,7 +5,7 @@ import static io.stretchc.platform.json.JsonResult.fields;
 
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -42,7 +42,7 @@ public record BackupView(List<Line> lines) {
                 ? ""
                 : "; POSITIONS NOT BACKED UP of consumers without a leader: "
                         + manifest.unreachableConsumers().stream()
-                                .map(Quote::plain)
+                                .map(Messages::plain)
                                 .collect(Collectors.joining(", "));
         String unlisted = manifest.live().isEmpty()
                 ? "; the consumers could not be listed, so any with no replica on a reachable server are missing"
@@ -54,10 +54,10 @@ public record BackupView(List<Line> lines) {
     public String text() {
         var text = new TextLines();
         for (Line line : lines) {
-            String name = Quote.plain(line.account()) + " " + Quote.plain(line.stream());
+            String name = Messages.plain(line.account()) + " " + Messages.plain(line.stream());
             BackupManifest m = line.outcome().manifest();
             if (line.outcome() instanceof Outcome.Failed failed) {
-                text.line("%s: NOT BACKED UP: %s", name, Quote.sentence(failed.why()));
+                text.line("%s: NOT BACKED UP: %s", name, Messages.sentence(failed.why()));
             }
             if (m == null) {
                 continue;
@@ -68,9 +68,9 @@ public record BackupView(List<Line> lines) {
             text.line(
                     "%s: %s, last sequence %s, %s, %s%s%s",
                     name,
-                    Quote.count(m.state().messages(), "message"),
+                    Messages.count(m.state().messages(), "message"),
                     m.state().lastSequence(),
-                    Quote.count(m.consumers().size(), "consumer"),
+                    Messages.count(m.consumers().size(), "consumer"),
                     size(bytes),
                     unchanged ? "; already backed up, unchanged since " + m.taken() : "",
                     consumerCaveat(m));

@@ -1,7 +1,7 @@
 package io.stretchc.render;
 
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Severity;
 import java.util.List;
 
@@ -19,9 +19,9 @@ public record DiagnosticView(List<Diagnostic> diagnostics, int accepted, int fil
 
     /** One line with the number of findings. */
     public String summary() {
-        String text =
-                Quote.count(count(Severity.ERROR), "error") + ", " + Quote.count(count(Severity.WARNING), "warning")
-                        + ", " + Quote.count(count(Severity.HINT), "hint") + " in " + Quote.count(files, "file");
-        return accepted == 0 ? text : text + "; " + Quote.count(accepted, "finding") + " accepted";
+        String text = Messages.count(count(Severity.ERROR), "error") + ", "
+                + Messages.count(count(Severity.WARNING), "warning") + ", "
+                + Messages.count(count(Severity.HINT), "hint") + " in " + Messages.count(files, "file");
+        return accepted == 0 ? text : text + "; " + Messages.count(accepted, "finding") + " accepted";
     }
 }

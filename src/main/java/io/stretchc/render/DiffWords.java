@@ -8,7 +8,7 @@ import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.survival.Group;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import java.util.ArrayList;
@@ -81,13 +81,13 @@ final class DiffWords {
         int more = texts.size() - most + 1;
         return more < 2
                 ? texts
-                : Stream.concat(texts.stream().limit(most - 1), Stream.of("and " + Quote.count(more, one) + " more"))
+                : Stream.concat(texts.stream().limit(most - 1), Stream.of("and " + Messages.count(more, one) + " more"))
                         .toList();
     }
 
     private static List<String> reasons(ServerChange server, TopologyDiff diff) {
         if (server.former() != null) {
-            return List.of("was probably " + Quote.of(server.former().name()) + ": "
+            return List.of("was probably " + Messages.of(server.former().name()) + ": "
                     + server.former().reason());
         }
         var reasons = new ArrayList<String>();
@@ -111,7 +111,7 @@ final class DiffWords {
     }
 
     static String names(List<ServerName> names) {
-        return Quote.some(names.stream().map(n -> Quote.plain(n.text())).toList(), MOST, MOST - 1);
+        return Messages.some(names.stream().map(n -> Messages.plain(n.text())).toList(), MOST, MOST - 1);
     }
 
     /** The numbers of servers by what is to be done, as a sentence. */
@@ -156,7 +156,7 @@ final class DiffWords {
     record Streams(String account, List<String> names, String change) {
         /** The names; if there are many, the first three and the number of the others. */
         String title(UnaryOperator<String> quoted) {
-            return Quote.some(names.stream().map(quoted).toList(), MOST, 3);
+            return Messages.some(names.stream().map(quoted).toList(), MOST, 3);
         }
     }
 
@@ -164,7 +164,7 @@ final class DiffWords {
     static List<Streams> streams(TopologyDiff diff) {
         Function<StreamChange, Object> change =
                 s -> List.of(s.account(), s.kind(), s.replicas(), s.leaving(), s.settings(), s.observed());
-        return Alike.groups(diff.streams().stream(), change).stream()
+        return FindingGroup.groups(diff.streams().stream(), change).stream()
                 .map(all -> new Streams(
                         all.get(0).account(),
                         all.stream().map(StreamChange::name).toList(),
@@ -176,7 +176,7 @@ final class DiffWords {
     private static String stream(List<StreamChange> all) {
         StreamChange s = all.get(0);
         return switch (s.kind()) {
-            case NEW -> "new, with " + Quote.count(s.replicas().after(), "replica");
+            case NEW -> "new, with " + Messages.count(s.replicas().after(), "replica");
             case GONE -> "no longer declared; it stays until a person deletes it";
             case CHANGED ->
                 changes(
@@ -199,7 +199,7 @@ final class DiffWords {
             place.add("leaves " + names(s.leaving()));
         }
         if (copied > 0) {
-            String copies = Quote.count(copied, "copy");
+            String copies = Messages.count(copied, "copy");
             place.add(s.observed() ? copies + ", " + BackupView.size(bytes) : "up to " + copies);
         }
         if (!place.isEmpty()) {
@@ -210,7 +210,7 @@ final class DiffWords {
     }
 
     private static String sites(List<SiteName> sites) {
-        return sites.stream().map(s -> Quote.plain(s.text())).collect(Collectors.joining(" and "));
+        return sites.stream().map(s -> Messages.plain(s.text())).collect(Collectors.joining(" and "));
     }
 
     /**
@@ -265,7 +265,7 @@ final class DiffWords {
                         Collections.singletonMap("", "stops the meta group if half of all members are there")));
         table.failures()
                 .forEach(f -> effects.put(
-                        "any " + Quote.count(f.count(), "server"),
+                        "any " + Messages.count(f.count(), "server"),
                         Collections.singletonMap("", SurvivalWords.failures(f))));
         return effects;
     }

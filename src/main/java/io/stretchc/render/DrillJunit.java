@@ -3,7 +3,7 @@ package io.stretchc.render;
 import static io.stretchc.platform.json.JsonResult.all;
 import static io.stretchc.platform.json.JsonResult.fields;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.template.Template;
 import io.stretchc.rehearsal.report.DrillReport;
@@ -49,7 +49,7 @@ public final class DrillJunit {
     }
 
     private static Map<String, @Nullable Object> result(String name, long nanos, String failure, List<String> said) {
-        String text = said.stream().flatMap(String::lines).map(Quote::shown).collect(Collectors.joining("\n"));
+        String text = said.stream().flatMap(String::lines).map(Messages::shown).collect(Collectors.joining("\n"));
         return fields("name", name, "seconds", seconds(nanos), "failure", failure, "said", text);
     }
 

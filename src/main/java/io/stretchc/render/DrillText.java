@@ -1,7 +1,7 @@
 package io.stretchc.render;
 
 import io.stretchc.lab.ledger.StreamView;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.rehearsal.report.Applied;
 import io.stretchc.rehearsal.report.DrillReport;
 import io.stretchc.rehearsal.report.Rpo;
@@ -18,22 +18,23 @@ public final class DrillText {
     /** One drill. */
     public static String of(DrillReport r, Screen screen) {
         var text = new TextLines();
-        String about = Quote.shown(r.about());
+        String about = Messages.shown(r.about());
         String outcome = r.outcome().title();
         text.line(
-                "%s, nats-server %s, %s %s: %s.", Quote.shown(r.cluster()), r.version(), r.scenario(), about, outcome);
-        r.faults().forEach(f -> text.add(screen.paragraph("  ! ", "    ", Quote.shown(f))));
+                "%s, nats-server %s, %s %s: %s.",
+                Messages.shown(r.cluster()), r.version(), r.scenario(), about, outcome);
+        r.faults().forEach(f -> text.add(screen.paragraph("  ! ", "    ", Messages.shown(f))));
         var columns = screen.table().add("technique", r.technique().isEmpty() ? "none" : r.technique());
         Rto rto = r.rto();
         if (rto != null) {
             String more = rto.ended() ? "" : "more than ";
-            columns.add("RTO", more + Quote.seconds(rto.total()) + " until every stream accepted messages again");
+            columns.add("RTO", more + Messages.seconds(rto.total()) + " until every stream accepted messages again");
             columns.add(
                     "",
-                    "detection " + Quote.seconds(rto.detection()) + ", plan " + Quote.seconds(rto.decision())
-                            + ", meta leader " + Quote.seconds(rto.meta()) + ", streams "
-                            + Quote.seconds(rto.streams()));
-            columns.add("healthy again", Quote.seconds(rto.whole()) + " after the loss");
+                    "detection " + Messages.seconds(rto.detection()) + ", plan " + Messages.seconds(rto.decision())
+                            + ", meta leader " + Messages.seconds(rto.meta()) + ", streams "
+                            + Messages.seconds(rto.streams()));
+            columns.add("healthy again", Messages.seconds(rto.whole()) + " after the loss");
         }
         if (r.rpo() != null) {
             columns.add("RPO", lost(r));
@@ -41,7 +42,7 @@ public final class DrillText {
         r.applied().forEach(a -> columns.add("apply " + a.scenario(), applied(a)));
         text.add(columns.text("  "));
         for (StreamView s : r.streams()) {
-            String name = Quote.shown(s.name());
+            String name = Messages.shown(s.name());
             text.line("  %s: %s acknowledged, longest without an ack %s", name, s.acked(), outage(s));
         }
         return screen.lines(text.toString());
@@ -60,7 +61,7 @@ public final class DrillText {
                 cells.addAll(Collections.nCopies(6, "-"));
             } else {
                 Stream.of(rto.detection(), rto.decision(), rto.meta(), rto.streams(), rto.total(), rto.whole())
-                        .forEach(t -> cells.add(Quote.seconds(t)));
+                        .forEach(t -> cells.add(Messages.seconds(t)));
             }
             cells.add(r.rpo() == null ? "-" : String.valueOf(r.rpo().lost()));
             long added = r.applied().isEmpty() ? -1 : r.applied().get(0).addedMillis();
@@ -70,7 +71,7 @@ public final class DrillText {
         var text = new StringBuilder(table.text(""));
         for (DrillReport r : reports) {
             String drill = r.version() + " " + r.scenario() + ": ";
-            r.faults().forEach(f -> text.append(screen.paragraph("  ! ", "    ", drill + Quote.shown(f))));
+            r.faults().forEach(f -> text.append(screen.paragraph("  ! ", "    ", drill + Messages.shown(f))));
         }
         return text.toString();
     }
@@ -81,13 +82,13 @@ public final class DrillText {
                 ? "unknown"
                 : rpo.lost() == 0
                         ? "0 messages lost"
-                        : Quote.text(
+                        : Messages.text(
                                 "%s messages lost, %s; survivors held or acknowledged %s of them",
-                                rpo.lost(), Quote.seconds(Math.round(rpo.seconds() * 1e9)), rpo.promised());
+                                rpo.lost(), Messages.seconds(Math.round(rpo.seconds() * 1e9)), rpo.promised());
     }
 
     static String applied(Applied a) {
-        return Quote.seconds(a.millis() * 1_000_000) + " in " + a.steps().size() + " steps"
+        return Messages.seconds(a.millis() * 1_000_000) + " in " + a.steps().size() + " steps"
                 + (a.addedMillis() < 0 ? "" : "; stretchc added " + a.addedMillis() + " ms")
                 + (a.kills() == 0 ? "" : ", killed " + a.kills() + " times")
                 + (a.tries() < 2 ? "" : ", in " + a.tries() + " tries");
@@ -95,6 +96,6 @@ public final class DrillText {
 
     /** The longest time without an ack. */
     static String outage(StreamView s) {
-        return Quote.seconds(s.outage().nanos()) + (s.outage().ended() ? "" : ", until the end");
+        return Messages.seconds(s.outage().nanos()) + (s.outage().ended() ? "" : ", until the end");
     }
 }

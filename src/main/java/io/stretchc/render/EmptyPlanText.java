@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.plan.Plan;
 
 /** The text that stands for a plan without steps. */
@@ -8,7 +8,7 @@ final class EmptyPlanText {
     private EmptyPlanText() {}
 
     static String of(Plan plan) {
-        return "No changes to cluster " + Quote.of(plan.cluster()) + ". "
+        return "No changes to cluster " + Messages.of(plan.cluster()) + ". "
                 + plan.strategy().reason();
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.schema.TopologyKey;
 import io.stretchc.release.KnownReleases;
 import io.stretchc.release.ServerFact;
@@ -45,7 +45,7 @@ public final class Explanation {
             page.add(tests.isEmpty() ? "\n" : screen.paragraph(relied, "    ", tests) + "\n");
         }
         page.add(screen.lines("Newest known releases: " + joined(KnownReleases.newestOfEach(), ", ") + ".\n"));
-        return page.add(screen.paragraph("", "", Quote.text("""
+        return page.add(screen.paragraph("", "", Messages.text("""
                         A version after one of these is treated as the newest known release before it. A version before %s
                         is not supported.""", ServerFact.SUPPORTED.since())))
                 .toString();

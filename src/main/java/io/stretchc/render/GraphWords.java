@@ -4,7 +4,7 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.PlacementName;
@@ -74,7 +74,7 @@ final class GraphWords {
                 .filter(s -> Objects.equals(placement, s.placement()))
                 .map(s -> s.name() + " R" + s.replicas())
                 .toList();
-        return streams.isEmpty() ? "no stream" : Quote.some(streams, MOST_STREAMS, MOST_STREAMS);
+        return streams.isEmpty() ? "no stream" : Messages.some(streams, MOST_STREAMS, MOST_STREAMS);
     }
 
     /** The clusters to which gateways lead. */
@@ -84,6 +84,7 @@ final class GraphWords {
     }
 
     static String leaf(ClusterModel leaf) {
-        return "leaf cluster " + leaf.name() + ", " + Quote.count(leaf.servers().size(), "server");
+        return "leaf cluster " + leaf.name() + ", "
+                + Messages.count(leaf.servers().size(), "server");
     }
 }

@@ -7,7 +7,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.lab.ledger.StreamView;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.rehearsal.report.Applied;
 import io.stretchc.rehearsal.report.DrillReport;
 import io.stretchc.rehearsal.report.Mark;
@@ -42,8 +42,8 @@ public final class HtmlDrill {
     public static String render(DrillReport r, HtmlTemplate template) {
         Comparator<StreamView> longest = Comparator.comparing(s -> -s.outage().nanos());
         return template.render(fields(
-                "headline", "Drill: " + r.scenario() + " " + Quote.shown(r.about()),
-                "cluster", Quote.shown(r.cluster()),
+                "headline", "Drill: " + r.scenario() + " " + Messages.shown(r.about()),
+                "cluster", Messages.shown(r.cluster()),
                 "version", r.version(),
                 "technique", r.technique().isEmpty() ? "none" : r.technique(),
                 "began", r.began().replaceFirst("\\.\\d+Z$", "Z"),
@@ -51,7 +51,7 @@ public final class HtmlDrill {
                 "kills", r.killApply(),
                 "outcome", r.outcome().title(),
                 "badge", r.outcome().good() ? "safe" : "failed",
-                "faults", all(r.faults(), Quote::shown),
+                "faults", all(r.faults(), Messages::shown),
                 "lost", r.rpo() == null ? "?" : String.valueOf(r.rpo().lost()),
                 "lost_what", lost(r.rpo()),
                 "reading", r.reading(),
@@ -86,7 +86,7 @@ public final class HtmlDrill {
         for (Map.Entry<String, Long> part : times.entrySet()) {
             parts.add(fields(
                     "name", part.getKey(),
-                    "seconds", Quote.seconds(part.getValue()),
+                    "seconds", Messages.seconds(part.getValue()),
                     "x", pixels(from * wide),
                     "wide", pixels(part.getValue() * wide),
                     "kind", "part" + parts.size()));
@@ -94,9 +94,9 @@ public final class HtmlDrill {
         }
         return fields(
                 "total",
-                (rto.ended() ? "" : "more than ") + Quote.seconds(rto.total()),
+                (rto.ended() ? "" : "more than ") + Messages.seconds(rto.total()),
                 "whole",
-                Quote.seconds(rto.whole()),
+                Messages.seconds(rto.whole()),
                 "parts",
                 parts,
                 "ticks",
@@ -107,7 +107,7 @@ public final class HtmlDrill {
         var list = new ArrayList<Object>();
         long zero = Mark.beginning(marks).orElse(0L);
         for (Mark m : marks) {
-            String after = Quote.seconds(m.at() - zero);
+            String after = Messages.seconds(m.at() - zero);
             list.add(fields("number", list.size() + 1, "title", m.kind().title(), "after", after));
         }
         return list;
@@ -119,7 +119,7 @@ public final class HtmlDrill {
         int most = most(s.acks());
         double zero = Mark.beginning(marks).orElse(0L) / 1e9;
         return fields(
-                "name", Quote.shown(s.name()),
+                "name", Messages.shown(s.name()),
                 "acked", s.acked(),
                 "outage", DrillText.outage(s),
                 "most", most,
@@ -208,9 +208,9 @@ public final class HtmlDrill {
         String how = switch (s.how()) {
             case "called" -> "done";
             case "held" -> "already holds";
-            default -> Quote.shown(s.how());
+            default -> Messages.shown(s.how());
         };
-        return fields("step", Quote.shown(s.step()), "seconds", format("%.2f s", s.millis() / 1e3), "how", how);
+        return fields("step", Messages.shown(s.step()), "seconds", format("%.2f s", s.millis() / 1e3), "how", how);
     }
 
     private static Map<String, @Nullable Object> stage(Stage s) {
@@ -219,8 +219,8 @@ public final class HtmlDrill {
                 "command", s.words().stream().map(ShownWord::of).collect(Collectors.joining(" ")),
                 "exit", s.exit(),
                 "good", s.asExpected(),
-                "seconds", Quote.seconds(s.nanos()),
-                "said", s.asExpected() ? List.of() : all(s.said(), Quote::shown));
+                "seconds", Messages.seconds(s.nanos()),
+                "said", s.asExpected() ? List.of() : all(s.said(), Messages::shown));
     }
 
     private static String pixels(double value) {

@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import static io.stretchc.platform.json.JsonResult.fields;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -18,16 +18,16 @@ public final class HtmlPlan {
         List<PlanScene.Figure> servers = new PlanScene(view).figures();
         boolean changed = servers.stream().anyMatch(f -> f.before() != f.after() || f.after() != PlanScene.Mark.ALIVE);
         return template.render(fields(
-                "", new PlanPage(view, Quote::shown, HtmlPlan::marked).values(),
-                "command", Quote.shown(view.command()),
+                "", new PlanPage(view, Messages::shown, HtmlPlan::marked).values(),
+                "command", Messages.shown(view.command()),
                 "time", marked(PlanTime.text(view.plan())),
                 "sites", changed ? PlanPicture.of(servers) : List.of(),
-                "id", Quote.shown(view.id())));
+                "id", Messages.shown(view.id())));
     }
 
     /** Splits a sentence at its backticks: every second part is code. */
     private static List<Object> marked(String sentence) {
-        String[] parts = Quote.shown(sentence).split("`", -1);
+        String[] parts = Messages.shown(sentence).split("`", -1);
         return IntStream.range(0, parts.length)
                 .filter(i -> !parts[i].isEmpty())
                 .<Object>mapToObj(i -> fields("code", i % 2 == 1, "text", parts[i]))

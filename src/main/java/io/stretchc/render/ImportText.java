@@ -6,7 +6,7 @@ import io.stretchc.compiler.conf.ConfBlock.Place;
 import io.stretchc.compiler.imported.SecretFiles;
 import io.stretchc.compiler.imported.ServerConf;
 import io.stretchc.compiler.imported.TopologyImport;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class ImportText {
             List<String> where = places.getOrDefault(what, List.of());
             long all = where.stream().distinct().count();
             String more = all == 1 ? "" : " (and " + (all - 1) + " more places)";
-            text.line("%s: %s%s", Quote.sentence(where.get(0)), what, more);
+            text.line("%s: %s%s", Messages.sentence(where.get(0)), what, more);
             text.line("    fix: %s", fix(change, servers.size(), where.size()));
         });
         return screen.lines(text.toString());
@@ -75,7 +75,7 @@ public final class ImportText {
         if (!rows.isEmpty()) {
             var columns = screen.table().add(key, value);
             rows.forEach(columns::add);
-            text.add("\n" + Quote.joined(sentence) + "\n\n" + columns.text(""));
+            text.add("\n" + Messages.joined(sentence) + "\n\n" + columns.text(""));
         }
     }
 
@@ -84,7 +84,8 @@ public final class ImportText {
         needed.texts()
                 .keySet()
                 .forEach(f -> files.put(
-                        f, "those of " + Quote.sentence(needed.places().getOrDefault(f, "the addresses of routes"))));
+                        f,
+                        "those of " + Messages.sentence(needed.places().getOrDefault(f, "the addresses of routes"))));
         section(text, screen, "FILE", "SECRETS", files, """
                 The topology holds no secrets. The servers read them from these files beside `accounts.conf`, and need no
                 restart for it:""");
@@ -93,16 +94,16 @@ public final class ImportText {
                     .add(
                             directory == null
                                     ? "Import again with `--secrets DIR` to have them written.\n"
-                                    : "They are in " + Quote.of(directory) + ". Copy them to each host first.\n");
+                                    : "They are in " + Messages.of(directory) + ". Copy them to each host first.\n");
         }
         var kept = new TreeMap<>(needed.kept());
-        kept.replaceAll((name, place) -> Quote.sentence(place));
+        kept.replaceAll((name, place) -> Messages.sentence(place));
         section(text, screen, "VARIABLE", "USED IN", kept, """
                 The servers read these variables of their environment, as now:""");
         var wanted = new TreeMap<>(needed.wanted());
         wanted.replaceAll((name, place) -> place.isEmpty()
                 ? "the addresses with user and password; copy the example from the compiled file"
-                : "that of " + Quote.sentence(place));
+                : "that of " + Messages.sentence(place));
         section(text, screen, "VARIABLE", "VALUE", wanted, """
                 The topology holds no secrets. Set these variables for the server processes, which read them only when they
                 start:""");

@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,12 +19,12 @@ final class Markdown {
 
     /** A name from the cluster, in which nothing is markup. */
     static String plain(String text) {
-        return MARKUP.matcher(Quote.shown(text)).replaceAll("\\\\$0");
+        return MARKUP.matcher(Messages.shown(text)).replaceAll("\\\\$0");
     }
 
     /** A sentence of stretchc, in which backticks are markup: Markdown shows what is between them as it is written. */
     static String sentence(String text) {
-        return CODE_OR_ANGLE.matcher(Quote.shown(text).replace("|", "\\|")).replaceAll(m -> switch (m.group()) {
+        return CODE_OR_ANGLE.matcher(Messages.shown(text).replace("|", "\\|")).replaceAll(m -> switch (m.group()) {
             case "<" -> "&lt;";
             case ">" -> "&gt;";
             default -> Matcher.quoteReplacement(m.group());

@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.TopologyDiff;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,7 +57,7 @@ public final class MarkdownDiff {
             text.add("\nThe loss of a site or of a server has the same effect as before.\n");
         }
         text.add(losses(diff, false) + "\n### Check\n\n");
-        String file = Quote.shown(topology);
+        String file = Messages.shown(topology);
         if (diff.servers().stream().anyMatch(s -> s.effect() == Effect.RESTART || s.effect() == Effect.GONE)) {
             text.line("- [ ] Before each server is stopped: `stretchc ok-to-stop SERVER %s`", file);
         }

@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import static io.stretchc.platform.json.JsonResult.fields;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.template.Template;
 import io.stretchc.recovery.plan.Plan;
@@ -26,7 +26,7 @@ public final class MarkdownPlan {
 
     /** A plan for a loss that has not happened, which nobody can apply. */
     public static String foreseen(Plan plan) {
-        String warning = Quote.text("""
+        String warning = Messages.text("""
                 This plan was made from the topology alone, for the worst places that it allows for the streams. It has
                 no message counts, and no conditions on streams, since they depend on the live data. When the loss has
                 happened, do not follow it: run `stretchc plan`, which checks what is left.""");

@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import io.stretchc.change.survival.Failures;
 import io.stretchc.change.survival.SurvivalTable;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,7 +22,7 @@ public final class MarkdownSurvival {
         text.add("\n## Any servers at once\n\n");
         for (Failures f : table.failures()) {
             String effect = Markdown.plain(SurvivalWords.failures(f));
-            text.line("- The loss of any %s %s.", Quote.count(f.count(), "server"), effect);
+            text.line("- The loss of any %s %s.", Messages.count(f.count(), "server"), effect);
         }
         text.add("\n## What stops a group\n");
         return text.add(Markdown.table(

@@ -3,7 +3,7 @@ package io.stretchc.render;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.Site;
@@ -92,7 +92,7 @@ public record MermaidGraph(ResolvedTopology topology, TextLines text) {
         return label.codePoints()
                 .mapToObj(c -> c == '\n'
                         ? "<br/>"
-                        : "\"<>&#`".indexOf(c) >= 0 ? "#" + c + ";" : Quote.shown(Character.toString(c)))
+                        : "\"<>&#`".indexOf(c) >= 0 ? "#" + c + ";" : Messages.shown(Character.toString(c)))
                 .collect(Collectors.joining("", "\"", "\""));
     }
 }

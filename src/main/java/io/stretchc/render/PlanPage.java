@@ -4,7 +4,7 @@ import static io.stretchc.platform.json.JsonResult.all;
 import static io.stretchc.platform.json.JsonResult.fields;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
@@ -119,9 +119,9 @@ record PlanPage(PlanView view, UnaryOperator<String> name, Function<String, ?> s
                 : step.byHand().expect();
         List<String> commands = step.byHand().commands();
         return fields(
-                "id", Quote.shown(step.id().text()),
+                "id", Messages.shown(step.id().text()),
                 "expect", sentence.apply(expect),
-                "commands", all(commands, Quote::shown),
+                "commands", all(commands, Messages::shown),
                 "fence", Markdown.fence(commands));
     }
 }

@@ -4,7 +4,7 @@ import static io.stretchc.platform.json.JsonResult.all;
 import static io.stretchc.platform.json.JsonResult.fields;
 
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.render.PlanScene.Figure;
 import io.stretchc.render.PlanScene.Mark;
@@ -25,7 +25,7 @@ final class PlanPicture {
 
     /** The sites as values of the template. Of a large site, the servers are drawn that the plan changes. */
     static List<?> of(List<Figure> figures) {
-        return all(Alike.groups(figures.stream(), Figure::place), PlanPicture::site);
+        return all(FindingGroup.groups(figures.stream(), Figure::place), PlanPicture::site);
     }
 
     private static Map<String, @Nullable Object> site(List<Figure> all) {
@@ -33,7 +33,7 @@ final class PlanPicture {
                 ? all
                 : all.stream().filter(f -> f.before() != f.after()).limit(MOST).toList();
         return fields(
-                "name", Quote.shortened(all.get(0).place(), 40),
+                "name", Messages.shortened(all.get(0).place(), 40),
                 "height", HEAD + (drawn.size() + 1) / 2 * ROW + 8,
                 "servers",
                         IntStream.range(0, drawn.size())
@@ -42,7 +42,7 @@ final class PlanPicture {
                 "more", all.size() - drawn.size(),
                 "words",
                         all.stream()
-                                .map(f -> Quote.shown(f.name().text()) + " " + note(f))
+                                .map(f -> Messages.shown(f.name().text()) + " " + note(f))
                                 .collect(Collectors.joining("; ")));
     }
 
@@ -50,8 +50,8 @@ final class PlanPicture {
         return fields(
                 "x", x,
                 "y", y,
-                "full", Quote.shown(f.name().text()),
-                "name", Quote.shortened(f.name().text(), LONGEST),
+                "full", Messages.shown(f.name().text()),
+                "name", Messages.shortened(f.name().text(), LONGEST),
                 "note", note(f),
                 "kind", JsonResult.word(f.after()),
                 "crossed", f.after() != Mark.ALIVE && f.after() != Mark.STARTED);
@@ -64,7 +64,7 @@ final class PlanPicture {
         String before = f.before() == Mark.SILENT ? "no answer, " : "";
         return role
                 + switch (f.after()) {
-                    case ALIVE -> f.copies() == 0 ? "runs" : "runs, has " + Quote.count(f.copies(), "copy");
+                    case ALIVE -> f.copies() == 0 ? "runs" : "runs, has " + Messages.count(f.copies(), "copy");
                     case SILENT -> "no answer";
                     case ABSENT -> "must not answer";
                     case STARTED -> f.before() == Mark.SILENT ? "comes back" : "new";

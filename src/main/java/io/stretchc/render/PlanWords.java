@@ -5,7 +5,7 @@ import static io.stretchc.recovery.steps.Trait.EMPTIES;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.journal.StepState;
@@ -135,7 +135,7 @@ final class PlanWords {
             LossEntry.Deletion deleted = l.deleted();
             if (deleted != null) {
                 return l.stream() + " (" + (deleted.upperBound() ? "up to " : "")
-                        + Quote.count(deleted.messages(), "message") + ")";
+                        + Messages.count(deleted.messages(), "message") + ")";
             }
             String held = l.backup() != null
                     ? l.backup().sentence().replace("`", "")
@@ -160,7 +160,7 @@ final class PlanWords {
     static List<List<Loss>> losses(Plan plan) {
         Stream<LossEntry> worst = plan.losses().stream()
                 .sorted(Comparator.comparing(l -> l.fate().gone() ? 0 : l.fate().whole() ? 2 : 1));
-        return Alike.groups(
+        return FindingGroup.groups(
                 Stream.concat(worst.map(Loss::of), plan.consumers().stream().map(Loss::of)),
                 l -> List.of(l.account(), l.fate(), l.shape()));
     }
@@ -182,7 +182,7 @@ final class PlanWords {
                 .filter(i -> plan.turnsAt(steps.get(i)))
                 .findFirst()
                 .orElse(-1);
-        return Quote.count(steps.size(), "step")
+        return Messages.count(steps.size(), "step")
                 + (turn < 0 ? "; all can be undone." : "; from step " + (turn + 1) + " on, there is no way back.");
     }
 
@@ -193,7 +193,8 @@ final class PlanWords {
                 .flatMap(s -> Stream.ofNullable(s.action().server()))
                 .toList();
         if (!emptied.isEmpty() && !plan.scenario().changesTopology()) { // a new server has no data
-            return "The JetStream data on " + Quote.all(emptied) + " is deleted. Copy it first if you miss messages.";
+            return "The JetStream data on " + Messages.all(emptied)
+                    + " is deleted. Copy it first if you miss messages.";
         }
         List<Step> changes = plan.steps().stream()
                 .filter(s -> s.action().stream() != null && !s.action().is(WAITS))

@@ -5,7 +5,7 @@ import static io.stretchc.platform.json.JsonResult.fields;
 
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.diag.Span;
 import io.stretchc.platform.json.JsonResult;
@@ -61,7 +61,7 @@ public final class SarifDiagnostics {
     }
 
     private static String uri(String file) {
-        String uri = Quote.percent(file.replace('\\', '/'), "/._-~");
+        String uri = Messages.percent(file.replace('\\', '/'), "/._-~");
         return file.startsWith("/") ? "file://" + uri : uri;
     }
 

@@ -4,7 +4,7 @@ import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 import static io.stretchc.render.ShellText.message;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
@@ -39,8 +39,8 @@ public final class ShellPlan {
 
     private String script(String id) {
         var text = new StringBuilder("#!/bin/sh\n");
-        text.append("# " + Quote.shown(plan.scenario().title()) + "\n# plan " + Quote.shown(id) + "\n");
-        plan.warnings().forEach(warning -> text.append("# ! " + Quote.shown(warning) + "\n"));
+        text.append("# " + Messages.shown(plan.scenario().title()) + "\n# plan " + Messages.shown(id) + "\n");
+        plan.warnings().forEach(warning -> text.append("# ! " + Messages.shown(warning) + "\n"));
         text.append("SYSTEM=" + contexts.system() + "\n");
         text.append("CLUSTER=" + ShellText.name(plan.cluster()) + "\n");
         text.append("[ -n \"${PROGRESS:-}\" ] || PROGRESS=" + ShellWord.of(progressFile(id)) + "\n");
@@ -50,7 +50,7 @@ public final class ShellPlan {
         }
         for (Step step : plan.steps()) {
             String stepId = message(step.id().text());
-            text.append("\n# " + Quote.shown(step.id().text()) + ": " + Quote.shown(step.reason()) + "\n");
+            text.append("\n# " + Messages.shown(step.id().text()) + ": " + Messages.shown(step.reason()) + "\n");
             text.append("if begin " + stepId + " " + message(step.action().title()) + "; then\n");
             body(step).forEach(line -> text.append("  " + line + "\n"));
             text.append("  finish " + stepId + "\nfi\n");
@@ -114,7 +114,7 @@ public final class ShellPlan {
         }
         if (condition.protectsMessages() && test != null && stream != null) {
             return List.of(test + " || fail "
-                    + message(Quote.text(
+                    + message(Messages.text(
                             """
                     before this step, it must hold that %s. Either clients wrote to it, or a restore was interrupted,
                     or no server answers. If nobody needs these messages, delete the stream with %s, then run this

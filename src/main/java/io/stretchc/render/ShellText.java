@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.json.JsonText;
@@ -15,7 +15,7 @@ final class ShellText {
 
     /** A text for the operator, as one word. */
     static String message(String text) {
-        return ShellWord.of(Quote.shown(text));
+        return ShellWord.of(Messages.shown(text));
     }
 
     /** A string as nats-server writes it in JSON, with its quotes. */

@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import io.stretchc.change.stop.CatchUp;
 import io.stretchc.change.stop.StopAnswer;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 
 /** Renders whether servers can be stopped, and how far they have caught up after a restart. */
@@ -21,7 +21,7 @@ public final class StopView {
             Object more = answer.margin() == 0 ? "no" : answer.margin();
             String tight = answer.tight() == 0
                     ? ""
-                    : Quote.text(", and %s [stream stops|streams stop] if another replica is lost", answer.tight());
+                    : Messages.text(", and %s [stream stops|streams stop] if another replica is lost", answer.tight());
             text.line("""
                     yes: %s can be stopped now%s (%s). After that, the meta group can lose %s more [member|members]%s.
                     """, answer.servers(), all, looks, more, tight);
@@ -44,10 +44,10 @@ public final class StopView {
     /** How far servers have caught up. */
     public static String text(CatchUp now) {
         if (!now.silent().isEmpty()) {
-            return Quote.all(now.silent(), " does", " do") + " not answer";
+            return Messages.all(now.silent(), " does", " do") + " not answer";
         }
         if (!now.outside().isEmpty()) {
-            return Quote.all(now.outside(), " is", " are") + " not current in the meta group";
+            return Messages.all(now.outside(), " is", " are") + " not current in the meta group";
         }
         String replicas = now.current() + " of " + now.replicas() + " replicas are current";
         return now.complete() ? replicas : replicas + ", " + now.missing() + " entries are missing";

@@ -6,7 +6,7 @@ import io.stretchc.change.survival.GroupFate;
 import io.stretchc.change.survival.LossCase;
 import io.stretchc.change.survival.Survival;
 import io.stretchc.change.survival.SurvivalTable;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,17 +22,17 @@ final class SurvivalWords {
     private SurvivalWords() {}
 
     static String basis(SurvivalTable table) {
-        return Quote.count(table.servers(), "server") + " in " + Quote.count(table.sites(), "site") + ", "
-                + Quote.count(table.streams(), "stream")
+        return Messages.count(table.servers(), "server") + " in " + Messages.count(table.sites(), "site") + ", "
+                + Messages.count(table.streams(), "stream")
                 + (table.observed()
-                        ? " and " + Quote.count(table.consumers(), "durable consumer") + " as observed"
+                        ? " and " + Messages.count(table.consumers(), "durable consumer") + " as observed"
                         : " as declared")
                 + (table.version() == null ? "" : ", nats-server " + table.version());
     }
 
     /** What the table leaves out; empty if it has everything. */
     static String scope(SurvivalTable table) {
-        return table.shares().isEmpty() ? "" : Quote.text("""
+        return table.shares().isEmpty() ? "" : Messages.text("""
                         Its streams survive what this table says. Its meta group does not belong to it alone: gateways make
                         one group of it and %s, and the table counts the members of `%s` only. While more than half of all
                         members of all clusters answer, streams can be created, changed and moved. `stretchc simulate --live`
@@ -121,7 +121,7 @@ final class SurvivalWords {
     }
 
     private static String share(long sets, Failures f) {
-        return sets == f.sets() ? "every case" : Quote.number(sets) + " of " + Quote.number(f.sets()) + " cases";
+        return sets == f.sets() ? "every case" : Messages.number(sets) + " of " + Messages.number(f.sets()) + " cases";
     }
 
     static String name(Group group) {
@@ -132,7 +132,7 @@ final class SurvivalWords {
     }
 
     private static String names(Survival.Breaking alike) {
-        return Quote.some(alike.groups().stream().map(SurvivalWords::name).toList(), 4, 3);
+        return Messages.some(alike.groups().stream().map(SurvivalWords::name).toList(), 4, 3);
     }
 
     private static String members(Group group) {
@@ -140,7 +140,7 @@ final class SurvivalWords {
     }
 
     private static String listed(Collection<?> names) {
-        return Quote.some(names, MOST_NAMES, MOST_NAMES - 1);
+        return Messages.some(names, MOST_NAMES, MOST_NAMES - 1);
     }
 
     private static String stoppedBy(Survival.Breaking breaking) {

@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Site;
 import java.util.ArrayList;
@@ -159,12 +159,12 @@ public final class SvgGraph {
 
     /** A text; one that is too long is cut, and stands whole in its tooltip. */
     private void text(String kind, int x, int at, String content, int longest) {
-        String shown = Quote.shortened(content, longest);
-        String whole = shown.equals(Quote.shown(content)) ? "" : "<title>" + escaped(content) + "</title>";
+        String shown = Messages.shortened(content, longest);
+        String whole = shown.equals(Messages.shown(content)) ? "" : "<title>" + escaped(content) + "</title>";
         body.append("<text%s x=\"%d\" y=\"%d\">%s%s</text>\n".formatted(type(kind), x, at, escaped(shown), whole));
     }
 
     private static String escaped(String text) {
-        return Quote.shown(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        return Messages.shown(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

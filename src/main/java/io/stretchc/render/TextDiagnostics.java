@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Secrets;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.diag.Span;
@@ -20,12 +20,15 @@ public record TextDiagnostics(Map<String, List<String>> sources, Screen screen) 
     /** All findings, one paragraph for each cause. */
     public String render(DiagnosticView view) {
         var text = new StringBuilder();
-        Alike.of(view.diagnostics(), Diagnostic::message, d -> List.of(d.file(), d.code(), d.severity(), d.fix()))
+        FindingGroup.of(
+                        view.diagnostics(),
+                        Diagnostic::message,
+                        d -> List.of(d.file(), d.code(), d.severity(), d.fix()))
                 .forEach(a -> one(a, text));
         return text.toString();
     }
 
-    private void one(Alike<Diagnostic> alike, StringBuilder text) {
+    private void one(FindingGroup<Diagnostic> alike, StringBuilder text) {
         Diagnostic d = alike.first();
         String severity = screen.painted(colour(d.severity()), d.severity().toString());
         text.append(
@@ -49,7 +52,7 @@ public record TextDiagnostics(Map<String, List<String>> sources, Screen screen) 
         }
         String line = lines.get(index);
         boolean shown = line.length() <= WIDEST
-                && line.codePoints().noneMatch(Quote::acts)
+                && line.codePoints().noneMatch(Messages::acts)
                 && !Secrets.looksSecret(line)
                 && d.code() != Code.AC105;
         if (!shown) {

@@ -1,7 +1,7 @@
 package io.stretchc.render;
 
 import io.stretchc.change.diff.TopologyDiff;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 
 /** Renders what a change of the topology means, for a person at a terminal. */
@@ -15,12 +15,12 @@ public final class TextDiff {
      */
     public static String render(TopologyDiff diff, boolean live, Screen screen) {
         if (!diff.different()) {
-            var text = new TextLines().add(Quote.plain(diff.cluster()) + "  " + DiffWords.same(live) + "\n");
+            var text = new TextLines().add(Messages.plain(diff.cluster()) + "  " + DiffWords.same(live) + "\n");
             diff.faults().forEach(f -> text.add("\nwarning: " + f + "\n"));
             return screen.lines(text.toString());
         }
         String runs = diff.running() == null ? "" : " nats-server " + diff.running() + " runs.";
-        var text = new TextLines().add(Quote.plain(diff.cluster()) + "  " + DiffWords.summary(diff) + runs + "\n");
+        var text = new TextLines().add(Messages.plain(diff.cluster()) + "  " + DiffWords.summary(diff) + runs + "\n");
         diff.warnings().forEach(w -> text.add("\nwarning: " + w.text() + "\n"));
         var servers = screen.table().add("SERVERS", "TO DO", "BECAUSE OF");
         for (DiffWords.Servers s : DiffWords.servers(diff)) {
@@ -32,17 +32,17 @@ public final class TextDiff {
         if (diff.reserves() > 0) {
             text.add("\n").line("""
                     Reserves: %s of arbiters, stand-ins and replacements differ; none of them runs.
-                    """, Quote.count(diff.reserves(), "configuration"));
+                    """, Messages.count(diff.reserves(), "configuration"));
         }
         var accounts = screen.table().add("ACCOUNTS OF", "CHANGE");
         diff.accounts()
                 .forEach(a -> a.settings()
                         .forEach(j -> accounts.add(
-                                Quote.plain(a.cluster()), j.change().told())));
+                                Messages.plain(a.cluster()), j.change().told())));
         section(text, accounts);
         var streams = screen.table().add("STREAM", "CHANGE");
         DiffWords.streams(diff)
-                .forEach(s -> streams.add(s.title(Quote::plain) + " of " + Quote.plain(s.account()), s.change()));
+                .forEach(s -> streams.add(s.title(Messages::plain) + " of " + Messages.plain(s.account()), s.change()));
         section(text, streams);
         String moves = DiffWords.moves(diff);
         text.add(moves.isEmpty() ? "" : moves + "\n");

@@ -2,18 +2,18 @@ package io.stretchc.render;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** A text that grows line by line. */
 final class TextLines {
     private final StringBuilder text = new StringBuilder();
 
-    /** Adds a line with values in its places, as {@link Quote#text} puts them there. Blanks at its beginning stay. */
+    /** Adds a line with values in its places, as {@link Messages#text} puts them there. Blanks at its beginning stay. */
     @FormatMethod
     TextLines line(@FormatString String line, @Nullable Object... values) {
         int indent = line.length() - line.stripLeading().length();
-        return add(line.substring(0, indent) + Quote.text(line, values) + "\n");
+        return add(line.substring(0, indent) + Messages.text(line, values) + "\n");
     }
 
     /** Adds a text that ends its lines itself. */

@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
@@ -28,12 +28,12 @@ public record TextPlan(Screen screen, TextLines text) {
     private String render(PlanView view, boolean brief) {
         Plan plan = view.plan();
         if (plan.isEmpty()) {
-            return screen.lines(screen.paragraph("", "", Quote.shown(EmptyPlanText.of(plan))));
+            return screen.lines(screen.paragraph("", "", Messages.shown(EmptyPlanText.of(plan))));
         }
-        text.add(Quote.shown(plan.scenario().title()) + "\n\n");
+        text.add(Messages.shown(plan.scenario().title()) + "\n\n");
         var facts = screen.table()
                 .add("plan", screen.columns() == 0 ? view.id() : Plan.shortId(view.id()))
-                .add("cluster", Quote.shown(plan.cluster()) + ", nats-server " + plan.version());
+                .add("cluster", Messages.shown(plan.cluster()) + ", nats-server " + plan.version());
         if (!PlanWords.technique(plan).isEmpty()) {
             facts.add("technique", PlanWords.technique(plan));
         }
@@ -48,7 +48,7 @@ public record TextPlan(Screen screen, TextLines text) {
         }
         for (List<PlanWords.Loss> alike : losses) {
             PlanWords.Loss l = alike.get(0);
-            text.add("  " + Quote.shown(l.name() + " of " + l.account() + ": " + l.fate()) + "\n");
+            text.add("  " + Messages.shown(l.name() + " of " + l.account() + ": " + l.fate()) + "\n");
             paragraph("    ", "    ", l.why());
             if (alike.size() > 1) {
                 paragraph("    ", "    ", "The same for " + PlanWords.others(alike));
@@ -61,12 +61,12 @@ public record TextPlan(Screen screen, TextLines text) {
             paragraph("  ", "  ", PlanWords.CONTEXTS);
         }
         steps(view, brief);
-        text.add(view.file().isEmpty() ? "" : "\nTo apply it\n  " + Quote.shown(view.command()) + "\n");
+        text.add(view.file().isEmpty() ? "" : "\nTo apply it\n  " + Messages.shown(view.command()) + "\n");
         return screen.lines(text.toString());
     }
 
     private void paragraph(String first, String rest, String said) {
-        text.add(screen.paragraph(first, rest, Quote.shown(said)));
+        text.add(screen.paragraph(first, rest, Messages.shown(said)));
     }
 
     private void steps(PlanView view, boolean brief) {
@@ -92,7 +92,7 @@ public record TextPlan(Screen screen, TextLines text) {
 
     private void title(AlikeSteps steps, PlanView view) {
         String state = PlanWords.progress(steps.steps(), view);
-        String title = Quote.shown(steps.title());
+        String title = Messages.shown(steps.title());
         if (PlanWords.state(steps.steps(), view) == StepState.SKIPPED) {
             // Scripts read `done` in the brackets as "nothing is left to do", so the skip goes before the title.
             title = state.toUpperCase(Locale.ROOT) + ": " + title;
@@ -115,7 +115,7 @@ public record TextPlan(Screen screen, TextLines text) {
             paragraph("     ", "     ", step.reason());
             step.before().forEach(c -> paragraph("     before: ", "       ", c.sentence()));
         }
-        step.byHand().commands().forEach(c -> text.add("     $ " + Quote.shown(c) + "\n"));
+        step.byHand().commands().forEach(c -> text.add("     $ " + Messages.shown(c) + "\n"));
         paragraph("     by hand: ", "       ", step.byHand().expect());
         if (whole) {
             String within = ", within " + PlanWords.duration(step.within());

@@ -9,7 +9,7 @@ import io.stretchc.cluster.status.ServerStatus;
 import io.stretchc.cluster.status.SiteStatus;
 import io.stretchc.cluster.status.SplitBrain;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ public record TextStatus(Screen screen) {
     public String render(ClusterStatus status) {
         var text = new TextLines();
         String headline = status.headline().replaceFirst(status.state().title(), painted(status.state()));
-        text.add(screen.paragraph("", "  ", Quote.plain(status.cluster()) + "  " + headline + ".") + "\n");
+        text.add(screen.paragraph("", "  ", Messages.plain(status.cluster()) + "  " + headline + ".") + "\n");
         if (status.splitBrain() != null) {
             text.add(sides(status.splitBrain()) + "\n");
         }
@@ -63,13 +63,13 @@ public record TextStatus(Screen screen) {
         String other = known ? "surviving" : "undecided";
         for (SplitBrain.Side side : split.sides()) {
             List<String> names = side.servers().stream()
-                    .map(s -> Quote.plain(s.name().text()) + (s.standIn() ? " (stand-in)" : ""))
+                    .map(s -> Messages.plain(s.name().text()) + (s.standIn() ? " (stand-in)" : ""))
                     .toList();
             table.add(
                     side.lost() ? "declared lost" : other,
                     side.metaLeader() == null
                             ? "-"
-                            : Quote.plain(side.metaLeader().text()),
+                            : Messages.plain(side.metaLeader().text()),
                     String.join(", ", names));
         }
         return table.text("");
@@ -80,7 +80,7 @@ public record TextStatus(Screen screen) {
             text.line("META GROUP  none: no server reports one");
             return;
         }
-        String leader = meta.leader() == null ? "no leader" : "leader " + Quote.plain(String.valueOf(meta.leader()));
+        String leader = meta.leader() == null ? "no leader" : "leader " + Messages.plain(String.valueOf(meta.leader()));
         String rescue = meta.rescue() ? " (rescue; a majority is " + meta.natural() + ")" : "";
         String margin = meta.quorate()
                 ? meta.margin() + " more may fail"
@@ -104,7 +104,7 @@ public record TextStatus(Screen screen) {
                 notes.add(site.apart() ? "alive but cut off from here" : "no server answers");
             }
             table.add(
-                    Quote.plain(site.name().text()),
+                    Messages.plain(site.name().text()),
                     site.answering() + " of " + site.expected(),
                     String.join(", ", notes));
         }
@@ -115,8 +115,8 @@ public record TextStatus(Screen screen) {
         var table = screen.table().add("SERVER", "SITE", "VERSION", "JETSTREAM", "COPIES", "LEADS", "");
         for (ServerStatus s : servers) {
             table.add(
-                    Quote.plain(s.name().text()),
-                    s.site() == null ? "-" : Quote.plain(s.site().text()),
+                    Messages.plain(s.name().text()),
+                    s.site() == null ? "-" : Messages.plain(s.site().text()),
                     s.version() == null ? "-" : s.version().toString(),
                     s.jetstream() == null ? "-" : JsonResult.word(s.jetstream()),
                     s.answers() ? Integer.toString(s.copies()) : "-",
@@ -169,8 +169,8 @@ public record TextStatus(Screen screen) {
         List<Problem> told = status.troubles().stream()
                 .filter(t -> !t.reason().unclear()) // the headline and the warnings say which servers are the cause
                 .toList();
-        List<Alike<Problem>> groups = Alike.of(told, Problem::text, Problem::reason);
-        for (Alike<Problem> alike : groups.stream().limit(MOST_TROUBLES).toList()) {
+        List<FindingGroup<Problem>> groups = FindingGroup.of(told, Problem::text, Problem::reason);
+        for (FindingGroup<Problem> alike : groups.stream().limit(MOST_TROUBLES).toList()) {
             Problem t = alike.first();
             text.add(
                     screen.paragraph("  ", "      ", name(t) + "  " + t.reason().title() + ": " + t.text()));
@@ -180,6 +180,6 @@ public record TextStatus(Screen screen) {
     }
 
     private static String name(Problem t) {
-        return Quote.plain(t.account()) + "/" + Quote.plain(t.stream());
+        return Messages.plain(t.account()) + "/" + Messages.plain(t.stream());
     }
 }

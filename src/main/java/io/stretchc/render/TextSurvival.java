@@ -4,7 +4,7 @@ import io.stretchc.change.survival.Group;
 import io.stretchc.change.survival.GroupFate;
 import io.stretchc.change.survival.LossCase;
 import io.stretchc.change.survival.SurvivalTable;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.Locale;
 
@@ -21,7 +21,7 @@ public final class TextSurvival {
      */
     public static String render(SurvivalTable table, boolean explained, Screen screen) {
         var text = new TextLines();
-        text.line("%s  %s.", Quote.plain(table.cluster()), SurvivalWords.basis(table))
+        text.line("%s  %s.", Messages.plain(table.cluster()), SurvivalWords.basis(table))
                 .add("\n");
         String scope = SurvivalWords.scope(table);
         text.add(scope.isEmpty() ? "" : screen.paragraph("", "", scope) + "\n");
@@ -35,7 +35,7 @@ public final class TextSurvival {
         }
         if (!table.failures().isEmpty()) {
             var lines = screen.table();
-            table.failures().forEach(f -> lines.add(Quote.count(f.count(), "server"), SurvivalWords.failures(f)));
+            table.failures().forEach(f -> lines.add(Messages.count(f.count(), "server"), SurvivalWords.failures(f)));
             text.add("\nANY\n" + lines.text("  "));
         }
         var groups = screen.table().add("GROUP", "MEMBERS", "STOPPED BY THE LOSS OF");
@@ -54,7 +54,7 @@ public final class TextSurvival {
         var lines = screen.table();
         harmed.stream()
                 .limit(MOST_HARMED)
-                .forEach(g -> lines.add(Quote.plain(SurvivalWords.name(g)), SurvivalWords.harmed(g, loss)));
+                .forEach(g -> lines.add(Messages.plain(SurvivalWords.name(g)), SurvivalWords.harmed(g, loss)));
         text.add(lines.text("  "));
         text.more("  ", harmed.size() - MOST_HARMED);
         if (harmed.stream().anyMatch(g -> g.fate(loss.servers()) == GroupFate.READ_ONLY)) {

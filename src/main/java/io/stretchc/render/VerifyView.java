@@ -6,7 +6,7 @@ import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import java.util.List;
 import java.util.Locale;
@@ -85,7 +85,7 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
         text.add("\n");
         text.line(
                 "%s: %s broken, %s unknown, %s hold%s",
-                Quote.plain(cluster),
+                Messages.plain(cluster),
                 invariants(Verdict.BROKEN),
                 invariants(Verdict.UNKNOWN),
                 invariants(Verdict.HOLDS),
@@ -96,8 +96,8 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
     private static void group(
             Invariant invariant, Verdict verdict, List<Finding> findings, TextLines text, Screen screen) {
         title(invariant, verdict, text, screen);
-        List<Alike<Finding>> groups = Alike.of(findings, Finding::evidence, f -> invariant);
-        for (Alike<Finding> alike : groups.stream().limit(MOST).toList()) {
+        List<FindingGroup<Finding>> groups = FindingGroup.of(findings, Finding::evidence, f -> invariant);
+        for (FindingGroup<Finding> alike : groups.stream().limit(MOST).toList()) {
             Finding f = alike.first();
             text.add(screen.paragraph("    ", "      ", f.subject() + ": " + f.evidence()));
             text.add(alike.same(screen, "      ", Finding::subject, MOST));

@@ -12,7 +12,7 @@ import io.stretchc.cli.ConfTokens.Kind;
 import io.stretchc.cli.ConfTokens.Token;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.ConfigCompiler;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.schema.TopologySchema;
 import io.stretchc.render.Screen;
 import java.io.IOException;
@@ -125,7 +125,8 @@ final class HostileBase {
                     same(template(), files(loaded), value);
                 }
             } catch (AssertionError | RuntimeException | StackOverflowError | IOException e) {
-                throw new AssertionError("with the value " + Quote.of(value) + ": " + Quote.sentence(e.toString()), e);
+                throw new AssertionError(
+                        "with the value " + Messages.of(value) + ": " + Messages.sentence(e.toString()), e);
             }
         }
 
@@ -175,7 +176,9 @@ final class HostileBase {
     }
 
     private static void plain(String report) {
-        assertThat(report.codePoints().filter(c -> c != '\n' && Quote.acts(c)).toArray())
+        assertThat(report.codePoints()
+                        .filter(c -> c != '\n' && Messages.acts(c))
+                        .toArray())
                 .as("characters that act, in %s", report)
                 .isEmpty();
         assertThat(report.contains("BEGIN PRIVATE") || report.contains("SUAIBDP") || report.contains("user:secret"))
@@ -232,7 +235,7 @@ final class HostileBase {
         boolean unchanged = !template.exact && is.equals(like);
         if (!unchanged && !is.equals(like.replace(template.innocent, value))) {
             throw new AssertionError(
-                    "a text became " + Quote.of(is) + ", where the innocent value made it " + Quote.of(like));
+                    "a text became " + Messages.of(is) + ", where the innocent value made it " + Messages.of(like));
         }
     }
 }

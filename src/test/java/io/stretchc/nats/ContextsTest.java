@@ -126,7 +126,7 @@ final class ContextsTest {
                 "\u0000")) {
             assertThatThrownBy(() -> contexts.load(name))
                     .as(name)
-                    .isInstanceOf(LoginFault.class)
+                    .isInstanceOf(CredentialsException.class)
                     .message()
                     .matches("[A-Z][^\\n]*[.?]");
         }

@@ -59,7 +59,7 @@ class SecretsInFilesTest {
         String account = "SA" + SEED.substring(2);
 
         assertThatThrownBy(() -> KeyFiles.nkey(account, "f"))
-                .isInstanceOf(LoginFault.class)
+                .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("SU")
                 .message()
                 .doesNotContain(account);
@@ -68,7 +68,7 @@ class SecretsInFilesTest {
     @Test
     void aFileWithoutAJwtIsNoCredsFile() throws Exception {
         assertThatThrownBy(() -> KeyFiles.creds(SEED, "/etc/a.creds"))
-                .isInstanceOf(LoginFault.class)
+                .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("/etc/a.creds")
                 .message()
                 .doesNotContain(SEED);
@@ -77,7 +77,7 @@ class SecretsInFilesTest {
     @Test
     void aPasswordIsTheFirstLine() throws Exception {
         assertThat(KeyFiles.password(file("pass word\n# since May\n"))).isEqualTo("pass word");
-        assertThatThrownBy(() -> KeyFiles.password(file("\nsecret"))).isInstanceOf(LoginFault.class);
+        assertThatThrownBy(() -> KeyFiles.password(file("\nsecret"))).isInstanceOf(CredentialsException.class);
     }
 
     @Test
@@ -87,11 +87,11 @@ class SecretsInFilesTest {
 
         for (Path path : new Path[] {home, home.resolve("missing"), huge}) {
             assertThatThrownBy(() -> TextFile.read("creds file", path.toString()))
-                    .isInstanceOf(LoginFault.class)
+                    .isInstanceOf(CredentialsException.class)
                     .hasMessageContaining("creds file")
                     .hasMessageContaining(path.toString());
         }
-        assertThatThrownBy(() -> TextFile.read("creds file", "a\u0000b")).isInstanceOf(LoginFault.class);
+        assertThatThrownBy(() -> TextFile.read("creds file", "a\u0000b")).isInstanceOf(CredentialsException.class);
     }
 
     @Test
@@ -134,7 +134,7 @@ class SecretsInFilesTest {
         var references = new References("ctx", Map.of());
 
         assertThatThrownBy(() -> references.value("password", reference))
-                .isInstanceOf(LoginFault.class)
+                .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("password");
     }
 
@@ -172,7 +172,7 @@ class SecretsInFilesTest {
         String cut = SEED.substring(0, 40);
 
         assertThatThrownBy(() -> KeyLogin.key(cut))
-                .isInstanceOf(LoginFault.class)
+                .isInstanceOf(CredentialsException.class)
                 .message()
                 .doesNotContain(cut);
     }

@@ -33,7 +33,7 @@ class ServerAddressTest {
     @ValueSource(strings = {"", "nats://", "http://h1", "ws://h1:80", "nats://h1:port", "nats://a b", "nats://h_1:x"})
     void whatIsNoneIsRefusedWithTheFormThatIsWanted(String text) {
         assertThatThrownBy(() -> ServerAddress.of(text))
-                .isInstanceOf(LoginFault.class)
+                .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("nats://HOST:PORT");
     }
 

@@ -66,9 +66,9 @@ class TlsSettingsTest {
     @Test
     void aKeyAndItsCertificateGoTogether() {
         assertThatThrownBy(() -> TlsSettings.context(files(null, "client.crt", null)))
-                .isInstanceOf(LoginFault.class);
+                .isInstanceOf(CredentialsException.class);
         assertThatThrownBy(() -> TlsSettings.context(files(null, null, "client.key")))
-                .isInstanceOf(LoginFault.class);
+                .isInstanceOf(CredentialsException.class);
     }
 
     @Test
@@ -89,14 +89,14 @@ class TlsSettingsTest {
     @Test
     void anEncryptedKeyIsToldAsSuch() {
         assertThatThrownBy(() -> TlsSettings.context(files(null, "client.crt", "encrypted.key")))
-                .isInstanceOf(LoginFault.class)
+                .isInstanceOf(CredentialsException.class)
                 .message()
                 .contains("is encrypted");
     }
 
     private static void assertFault(TlsFiles files, String name, String secret) {
         assertThatThrownBy(() -> TlsSettings.context(files))
-                .isInstanceOf(LoginFault.class)
+                .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining(directory.resolve(name).toString())
                 .message()
                 .doesNotContain(secret);

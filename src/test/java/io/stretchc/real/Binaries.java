@@ -1,6 +1,6 @@
 package io.stretchc.real;
 
-import io.stretchc.lab.binary.BinaryFault;
+import io.stretchc.lab.binary.BinaryException;
 import io.stretchc.lab.binary.BinaryFinder;
 import io.stretchc.lab.binary.WantedVersion;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public final class Binaries {
             var finder = new BinaryFinder(
                     System.getenv(), line -> LOG.log(System.Logger.Level.INFO, line), InstantSource.system());
             return finder.fetch(WantedVersion.parse(version).orElseThrow()).executable();
-        } catch (BinaryFault e) {
+        } catch (BinaryException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }
     }

@@ -10,7 +10,7 @@ import io.nats.client.api.Placement;
 import io.nats.client.api.StreamConfiguration;
 import io.stretchc.cluster.observe.Expected;
 import io.stretchc.cluster.observe.Observer;
-import io.stretchc.cluster.observe.Patience;
+import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
@@ -76,7 +76,7 @@ final class ObserverIT {
         one.put(new ServerName("emea_1"), new SiteName("emea"));
         var login = new Login(List.of("nats://127.0.0.1:" + PORTS + "20"), "admin", "stretch");
         try (var query = JnatsQuery.connect(login)) {
-            var observer = new Observer(query, new TreeMap<>(), Patience.USUAL, InstantSource.system());
+            var observer = new Observer(query, new TreeMap<>(), Timeouts.USUAL, InstantSource.system());
             assertThat(observer.observe(new Expected("STRETCH", one)).servers())
                     .extracting(x -> x.name().text())
                     .containsExactlyElementsOf(ObservedCluster.SIX);

@@ -1,13 +1,13 @@
 package io.stretchc.application.apply;
 
 import io.stretchc.backups.manifest.DirectoryName;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.backups.store.ConsumerRestore;
 import io.stretchc.backups.store.StoredBackup;
 import io.stretchc.backups.store.Transfer;
-import io.stretchc.backups.store.TransferFault;
+import io.stretchc.backups.store.TransferException;
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -82,13 +82,13 @@ final class ApplyBackups {
                         again.""", found.directory());
             }
             whole.put(stream, found);
-        } catch (BackupFault e) {
+        } catch (BackupException e) {
             throw ApplyFailure.refused("%s", e.getMessage());
         }
     }
 
     /** The plan comes from elsewhere, so a path in it must not lead out of the directory. */
-    private static Path inside(String directory, String path) throws BackupFault {
+    private static Path inside(String directory, String path) throws BackupException {
         try {
             Path root = Path.of(directory).normalize();
             Path at = root.resolve(path).normalize();
@@ -98,8 +98,8 @@ final class ApplyBackups {
         } catch (InvalidPathException e) {
             // not a valid path, so not below any directory
         }
-        throw new BackupFault(
-                "The backup " + Quote.of(path) + " is not inside the directory " + Quote.of(directory) + ".");
+        throw new BackupException(
+                "The backup " + Messages.of(path) + " is not inside the directory " + Messages.of(directory) + ".");
     }
 
     /** Restores a stream whose remains are deleted already. */
@@ -111,8 +111,9 @@ final class ApplyBackups {
         }
         try {
             found.restore(transfer, action.tags(), action.replicas(), once(sending));
-            return Call.Reply.good("restored from " + Quote.of(action.backup().path()));
-        } catch (TransferFault e) {
+            return Call.Reply.good(
+                    "restored from " + Messages.of(action.backup().path()));
+        } catch (TransferException e) {
             String text = String.valueOf(e.getMessage());
             return new Call.Reply(false, e.passing() || (" " + text).matches("(?s)" + PASSING), text);
         } catch (UncheckedIOException e) {
@@ -132,7 +133,7 @@ final class ApplyBackups {
         if (missing.remarks().isEmpty()) {
             return Optional.empty();
         }
-        String detail = "create the consumers of " + Quote.of(stream.name()) + " that its archive lacks";
+        String detail = "create the consumers of " + Messages.of(stream.name()) + " that its archive lacks";
         return Optional.of(new Call(detail, Duration.ofSeconds(1), () -> {
             Optional<ClusterQuery> account = cluster.account(stream.account());
             if (account.isEmpty()) {

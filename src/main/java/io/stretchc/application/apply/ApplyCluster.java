@@ -8,18 +8,18 @@ import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.Observer;
-import io.stretchc.cluster.observe.Patience;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RollWatch;
+import io.stretchc.cluster.observe.ServerPingMonitor;
+import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.ClusterLock;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.JnatsTransfer;
 import io.stretchc.nats.Login;
-import io.stretchc.nats.LoginFault;
 import io.stretchc.nats.Logins;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * The cluster that a plan is applied to: one connection to the system account and one to each account in which steps act, opened when first needed. After a fault, the next use connects again with logins that are read again: servers may be gone, and credentials may have been renewed.
  */
 final class ApplyCluster implements Cluster, AutoCloseable {
-    private static final Patience FAST = new Patience(
+    private static final Timeouts FAST = new Timeouts(
             Duration.ofMillis(250), Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(20), 16);
 
     private final Connection connection;
@@ -51,7 +51,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     private final ApplyLock lock;
     private @Nullable LiveAccounts accounts;
     private @Nullable Logins logins;
-    private @Nullable RollWatch system;
+    private @Nullable ServerPingMonitor system;
     private volatile List<ServerState> lastMembers = List.of();
 
     ApplyCluster(
@@ -86,7 +86,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     private ClusterSnapshot observe() throws QueryFault {
-        RollWatch at = watch();
+        ServerPingMonitor at = watch();
         try {
             var observer = new Observer(at, new TreeMap<>(), FAST, console.clock()::now);
             ClusterSnapshot seen = (configurations ? observer : observer.withoutConfigurations())
@@ -108,15 +108,15 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             try {
                 account(name).ifPresent(q -> open.put(name, q));
             } catch (QueryFault e) {
-                unseen.add("account " + Quote.of(name) + ": " + e.getMessage());
+                unseen.add("account " + Messages.of(name) + ": " + e.getMessage());
             }
         }
-        ClusterSnapshot seen = new Observer(watch(), open, Patience.USUAL, console.clock()::now)
+        ClusterSnapshot seen = new Observer(watch(), open, Timeouts.USUAL, console.clock()::now)
                 .withoutConfigurations()
                 .observe(LiveCluster.expected(topology));
         seen.gaps().stream()
                 .filter(g -> open.keySet().stream().anyMatch(a -> g.subject().equals("account " + a)))
-                .forEach(g -> unseen.add(Quote.sentence(g.subject() + ": " + g.reason())));
+                .forEach(g -> unseen.add(Messages.sentence(g.subject() + ": " + g.reason())));
         return new Unheld(
                 seen.streams().stream().filter(s -> s.now().copies().isEmpty()).toList(), unseen);
     }
@@ -126,11 +126,11 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         return watch();
     }
 
-    private synchronized RollWatch watch() throws QueryFault {
-        RollWatch at = system;
+    private synchronized ServerPingMonitor watch() throws QueryFault {
+        ServerPingMonitor at = system;
         if (at == null) {
             JnatsQuery connected = JnatsQuery.system(logins(), accounts().greetings(logins().system()));
-            at = new RollWatch(connected, console.clock()::nanos);
+            at = new ServerPingMonitor(connected, console.clock()::nanos);
             system = at;
             connected.doorkeepers(); // waits for late greetings, while the servers already answer the roll-call
         }
@@ -145,7 +145,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
                 logins = known;
             }
             return known;
-        } catch (LoginFault e) {
+        } catch (CredentialsException e) {
             throw QueryFault.login(e.getMessage());
         }
     }
@@ -175,8 +175,8 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             }
             throw new QueryFault(
                     e.reason(),
-                    e.getMessage() + " This is the login to the account " + Quote.of(name)
-                            + ": check it, or give another login with --account-context " + Quote.plain(name)
+                    e.getMessage() + " This is the login to the account " + Messages.of(name)
+                            + ": check it, or give another login with --account-context " + Messages.plain(name)
                             + "=NAME.");
         }
     }
@@ -214,7 +214,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     private void disconnect() {
-        RollWatch at;
+        ServerPingMonitor at;
         LiveAccounts others;
         synchronized (this) {
             at = system;

@@ -2,7 +2,7 @@ package io.stretchc.application.apply;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.ClusterLock.State;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -32,7 +32,7 @@ final class ApplyLock implements AutoCloseable {
         if (state instanceof State.HeldBy other) {
             throw ApplyFailure.refused("""
                     Another apply is working on this cluster now: %s. No changes were made. Wait until it has finished,
-                    then run this command again.""", Quote.sentence(other.holder().description()));
+                    then run this command again.""", Messages.sentence(other.holder().description()));
         }
         if (state instanceof State.Unknown unknown) {
             throw ApplyFailure.refused("""

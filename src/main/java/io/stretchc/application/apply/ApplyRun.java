@@ -9,16 +9,16 @@ import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LostServers;
 import io.stretchc.application.session.RequiredCredentials;
-import io.stretchc.application.session.SplitBrainGuard;
+import io.stretchc.application.session.SplitBrainPreflight;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ShownWord;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.ClusterLock;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.LocalHost;
 import io.stretchc.platform.system.OnExit;
 import io.stretchc.platform.system.Threads;
@@ -79,7 +79,7 @@ public final class ApplyRun {
         this.by = user.isEmpty() ? System.getProperty("user.name", "?") : user;
     }
 
-    public ExitCode run() throws QueryFault, LoginFault, RecorderFault {
+    public ExitCode run() throws QueryFault, CredentialsException, RecorderFault {
         try {
             if (plan.isEmpty()) {
                 new Approval(console, options, plan, id, new Progress(), by).checkId();
@@ -102,7 +102,7 @@ public final class ApplyRun {
     }
 
     private ExitCode run(PlanTopology source, LiveTopology topology, JournalFile journal, ApplyCluster cluster)
-            throws ApplyFailure, RecorderFault, QueryFault, LoginFault {
+            throws ApplyFailure, RecorderFault, QueryFault, CredentialsException {
         Progress progress = journal.progress;
         Optional<Entry.Finished> finished = progress.finished();
         if (finished.isPresent()) {
@@ -128,7 +128,7 @@ public final class ApplyRun {
         SortedSet<String> accounts = accounts(progress);
         cluster.open(accounts);
         LostServers lost = lost(topology);
-        var splitBrain = new SplitBrainGuard(
+        var splitBrain = new SplitBrainPreflight(
                 topology, options.connection().logins(console, topology.topology()), console.clock());
         ClusterSnapshot seen = cluster.look();
         if (!options.dryRun() && !options.noLock()) {
@@ -192,7 +192,7 @@ public final class ApplyRun {
                 change.end(topology, source.place());
             }
             return next(source, code);
-        } catch (LabFault e) {
+        } catch (LocalServerException e) {
             throw ApplyFailure.stopped("%s", e.getMessage());
         }
     }
@@ -220,7 +220,7 @@ public final class ApplyRun {
                                 .anyMatch(s -> s.name().equals(m.name()) && s.role() == m.role())));
     }
 
-    private LostServers lost(LiveTopology topology) throws LoginFault {
+    private LostServers lost(LiveTopology topology) throws CredentialsException {
         return new LostServers(topology, options.connection().logins(console, topology.topology()));
     }
 
@@ -322,14 +322,14 @@ public final class ApplyRun {
         if (end instanceof Engine.End.Paused paused) {
             journal.write(new Entry.Stopped(
                     console.clock().now(), paused.after(), "paused, as requested", ExitCode.STOPPED.number()));
-            console.say("paused after " + Quote.of(paused.after()) + "; run apply again to continue.");
+            console.say("paused after " + Messages.of(paused.after()) + "; run apply again to continue.");
             return ExitCode.STOPPED;
         }
         List<String> broken = ((Engine.End.Finished) end).broken();
         Collection<StepId> skipped = journal.progress.skipped();
         String steps = skipped.isEmpty()
                 ? "all " + plan.steps().size() + " steps"
-                : Quote.text(
+                : Messages.text(
                         "%s of %s steps, with %s skipped",
                         plan.steps().size() - skipped.size(), plan.steps().size(), skipped);
         console.say("done: " + steps
@@ -379,7 +379,7 @@ public final class ApplyRun {
     /** This run as another one names it when it cannot get the lock. */
     private ClusterLock.Holder holder() {
         Instant now = console.clock().now();
-        String description = Quote.text(
+        String description = Messages.text(
                 "run %s of %s on %s, process %s, plan %s, started at %s",
                 run,
                 by,

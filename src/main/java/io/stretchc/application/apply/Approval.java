@@ -1,7 +1,7 @@
 package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
@@ -58,12 +58,12 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
             } else if (options.attested().contains(site)) {
                 attested.put(site, String.valueOf(options.reason()));
             } else {
-                ask(site.text(), Quote.text("""
+                ask(site.text(), Messages.text("""
                         From outside, a site that is cut off looks like one that is dead. If the servers of `%s` are not
-                        running and will not start by themselves, type the name of the site:""", site), Quote.text("""
+                        running and will not start by themselves, type the name of the site:""", site), Messages.text("""
                         Nobody has confirmed that the site `%s` is gone, and from outside a network partition looks the
                         same. If you know that it is gone, give `--attest-lost %s --reason
-                        "..."`.""", site, Quote.plain(site.text())));
+                        "..."`.""", site, Messages.plain(site.text())));
                 attested.put(site, askReason(site));
             }
         }
@@ -74,8 +74,8 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
     private String askReason(SiteName site) throws ApplyFailure {
         String reason = options.reason();
         if (reason == null || reason.isBlank()) {
-            reason =
-                    console.ask(Quote.text("How do you know that `%s` is down? The journal records this:", site) + " ");
+            reason = console.ask(
+                    Messages.text("How do you know that `%s` is down? The journal records this:", site) + " ");
         }
         if (reason.isBlank()) {
             throw ApplyFailure.refused("Declaring the site `%s` lost needs a reason. Nothing was done.", site);
@@ -97,7 +97,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
             return Consent.Copies.MADE;
         }
         ask("copied", """
-                Copy the stores of the servers that the step `copy-stores` names, then type `copied`:""", Quote.text("""
+                Copy the stores of the servers that the step `copy-stores` names, then type `copied`:""", Messages.text("""
                 The stores of the survivors should be copied before the quorum is forced, but stretchc cannot copy
                 them here: copy them and give `--copies-made`, or go on without copies and give
                 `--no-copy-stores`."""));
@@ -122,7 +122,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
                 undone
                         ? "Type `yes` to approve it:"
                         : "Type the first " + SHORTEST_ID + " digits of its id to approve it:",
-                Quote.text("""
+                Messages.text("""
                         The plan is not approved yet. Read it with `stretchc show`, then give `--approve
                         %s`%s.""", shortId(), undone ? ", or `--yes`" : ""));
     }

@@ -5,13 +5,13 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.Directories;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;
@@ -36,7 +36,7 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
         try (var accounts = new LiveAccounts(connection.logins(console, topology))) {
             result = new BackupRun(console, directory, PARALLEL_STREAMS, CHUNK_BYTES, WINDOW_BYTES)
                     .take(seen, accounts, List.of(), List.of());
-        } catch (BackupFault | LoginFault e) {
+        } catch (BackupException | CredentialsException e) {
             throw ApplyFailure.refused("There is no backup, and nothing was done. %s", e.getMessage());
         }
         console.err().print(result.text());
@@ -52,7 +52,7 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
             console.say("There is no backup from before this plan began, so the streams are saved as they are now.");
             take(directory, seen);
         } else {
-            console.say(Quote.text("""
+            console.say(Messages.text("""
                     No new backup is taken: `%s` may hold the only one from before this plan began. To check it:
                     stretchc restore-stream %s --check""", directory, ShownWord.of(directory)));
         }

@@ -7,7 +7,7 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.TagsLine;
 import io.stretchc.compiler.files.Change;
 import io.stretchc.compiler.files.OutputDirectory;
-import io.stretchc.compiler.files.OutputFault;
+import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.language.topology.ServerName;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ final class CompiledFiles {
                             .filter(c -> c.kind() == Change.Kind.CHANGE && c.matters() && !onlyTags(c))
                             .map(c -> root.resolve(c.path()))
                             .findFirst();
-        } catch (OutputFault e) {
+        } catch (OutputException e) {
             return Optional.empty(); // whoever reads the file says what is wrong
         }
     }

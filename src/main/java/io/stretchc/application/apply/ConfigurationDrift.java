@@ -5,7 +5,7 @@ import static io.stretchc.recovery.plan.ObservedConfiguration.shown;
 import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.ObservedConfiguration.ReportedChange;
@@ -54,7 +54,7 @@ record ConfigurationDrift(ClusterSnapshot seen, Map<ServerName, LiveMatch> match
                 .filter(change -> !isTags(change))
                 .map(ReportedChange::of)
                 .filter(change -> !before.changes().contains(change))
-                .map(change -> Quote.text(
+                .map(change -> Messages.text(
                         "`%s` of server `%s` is now %s, and the plan expects %s",
                         change.setting(), before.server(), shown(change.before()), shown(expected(before, change))))
                 .toList();
@@ -76,7 +76,7 @@ record ConfigurationDrift(ClusterSnapshot seen, Map<ServerName, LiveMatch> match
         return seen.server(before.server())
                 .map(server -> server.now().configDigest())
                 .filter(digest -> !before.digest().isEmpty() && !digest.equals(before.digest()))
-                .map(digest -> "server " + Quote.of(before.server()) + " has loaded a configuration with another digest"
-                        + cause);
+                .map(digest -> "server " + Messages.of(before.server())
+                        + " has loaded a configuration with another digest" + cause);
     }
 }

@@ -9,12 +9,12 @@ import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.binary.BinaryFault;
+import io.stretchc.lab.binary.BinaryException;
 import io.stretchc.lab.binary.BinaryFinder;
 import io.stretchc.lab.binary.ServerBinary;
 import io.stretchc.lab.binary.WantedVersion;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -22,7 +22,7 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.lifecycle.Binaries;
 import io.stretchc.recovery.lifecycle.CommandDriver;
 import io.stretchc.recovery.lifecycle.LabDriver;
-import io.stretchc.recovery.lifecycle.PersonDriver;
+import io.stretchc.recovery.lifecycle.ManualDriver;
 import io.stretchc.recovery.lifecycle.ProcessDriver;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
@@ -51,7 +51,7 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
                     ? null
                     : driver.foreseen(step.action()).orElse(null);
             if (foreseen instanceof Driver.Outcome.Failed failed) {
-                refuseOrWarn("Step " + Quote.of(step.id()) + " cannot be done. " + failed.why());
+                refuseOrWarn("Step " + Messages.of(step.id()) + " cannot be done. " + failed.why());
             }
             if (foreseen instanceof Driver.Outcome.ByPerson person) {
                 byPerson.computeIfAbsent(person.what(), k -> new ArrayList<>())
@@ -65,7 +65,7 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
             }
         }
         byPerson.forEach((why, steps) -> console.say(
-                "You will have to do " + Quote.all(steps) + " by hand when apply asks for it: " + why + "."));
+                "You will have to do " + Messages.all(steps) + " by hand when apply asks for it: " + why + "."));
         return driver;
     }
 
@@ -88,7 +88,8 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
                 .collect(Collectors.toSet());
         Optional<Path> old = CompiledFiles.outdated(console, options.out(), file, servers);
         if (old.isPresent()) {
-            String why = Quote.of(old.get()) + " is older than the topology, so the servers would not get the change.";
+            String why =
+                    Messages.of(old.get()) + " is older than the topology, so the servers would not get the change.";
             if (!options.dryRun()) {
                 throw ApplyFailure.refused("""
                         %s Write it anew, then apply again: stretchc compile %s --out
@@ -99,9 +100,9 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
     }
 
     private Driver choose(EmptyStores emptyStores) throws ApplyFailure {
-        var person = new PersonDriver(
+        var person = new ManualDriver(
                 plan,
-                new HandWords(console, options, topology.topology().backbone()),
+                new ManualStepRenderer(console, options, topology.topology().backbone()),
                 question -> console.asks() && console.ask(question).equals("done"));
         String run = PlanFile.dated(console.clock().now(), id);
         Path copies = Path.of(options.copies() == null ? options.file() + ".stores" : options.copies())
@@ -152,20 +153,20 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
                                     binaries)
                             : person;
             };
-        } catch (LabFault e) {
+        } catch (LocalServerException e) {
             throw ApplyFailure.refused("%s", e.getMessage());
         }
     }
 
-    private ServerBinary binary(ServerVersion version) throws LabFault {
+    private ServerBinary binary(ServerVersion version) throws LocalServerException {
         try {
             return new BinaryFinder(console.environment(), console::say, console.clock()::now)
                     .find(WantedVersion.exactly(version))
-                    .orElseThrow(() -> LabFault.refused("No nats-server " + version
+                    .orElseThrow(() -> LocalServerException.refused("No nats-server " + version
                             + " was found to start servers with. Get it with `stretchc lab fetch " + version
                             + "`."));
-        } catch (BinaryFault e) {
-            throw LabFault.refused(e.line());
+        } catch (BinaryException e) {
+            throw LocalServerException.refused(e.line());
         }
     }
 }

@@ -2,7 +2,7 @@ package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.lifecycle.EmptyStoreConfirmation;
 import io.stretchc.recovery.plan.Plan;
@@ -39,7 +39,7 @@ final class EmptyStores implements EmptyStoreConfirmation {
             return true;
         }
         return options.canAsk(console)
-                && console.ask(Quote.text("""
+                && console.ask(Messages.text("""
                         `%s` must start with an empty store, and stretchc cannot check that. On the host `%s`, rename `%s`
                         if it has any files. Then type `empty`:""", server.name(), server.host(), server.storeDir()) + " ")
                         .equals("empty");
@@ -68,11 +68,11 @@ final class EmptyStores implements EmptyStoreConfirmation {
 
     private String refusal(Step step, Action start) {
         String remedy = pendingStop(start)
-                .map(stop -> Quote.text("""
+                .map(stop -> Messages.text("""
                         apply with `--pause-after %s`, rename the store, then apply with `--stores-empty`""", stop.id()))
                 .orElse("check that the stores of the servers that the plan starts empty have no files, then apply"
                         + " with `--stores-empty`");
-        return Quote.text("""
+        return Messages.text("""
                 Step `%s` needs an empty store, but `lifecycle` has no `set_aside` command, so `%s` could start with
                 old data. Add that command and plan again; or %s.""", step.id(), start.server(), remedy);
     }

@@ -1,10 +1,10 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.application.session.Ended;
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.compiler.files.AppendOnly;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.recovery.codec.JournalCodec;
@@ -69,7 +69,7 @@ public final class JournalFile implements AutoCloseable {
             if (Files.isRegularFile(Path.of(plan))) {
                 String kept = plan + "." + suffix(applied.get());
                 Files.copy(Path.of(plan), Path.of(kept), StandardCopyOption.REPLACE_EXISTING);
-                notes.println("The plan that was applied from this file is kept as `" + Quote.sentence(kept) + "`.");
+                notes.println("The plan that was applied from this file is kept as `" + Messages.sentence(kept) + "`.");
             }
         }
     }
@@ -103,7 +103,7 @@ public final class JournalFile implements AutoCloseable {
         } catch (IOException e) {
             fault = "cannot be read: " + e.getMessage() + ".";
         }
-        throw new Ended(ExitCode.INVALID, "the journal " + Quote.of(name) + " " + fault);
+        throw new CommandExitException(ExitCode.INVALID, "the journal " + Messages.of(name) + " " + fault);
     }
 
     private static Optional<Progress> earlier(Path path) throws IOException {
@@ -145,8 +145,8 @@ public final class JournalFile implements AutoCloseable {
                 }
             }
         } catch (IOException | InvalidPathException e) {
-            throw new RecorderFault("The journal " + Quote.of(name) + " cannot be used: "
-                    + Quote.sentence(String.valueOf(e.getMessage()))
+            throw new RecorderFault("The journal " + Messages.of(name) + " cannot be used: "
+                    + Messages.sentence(String.valueOf(e.getMessage()))
                     + "." + NOTHING_DONE);
         }
     }
@@ -171,7 +171,7 @@ public final class JournalFile implements AutoCloseable {
         AtomicFile.replace(path, Path.of(aside));
         if (progress.finished().isEmpty()) {
             notes.println("An earlier plan with this file name was not applied to its end. Its journal is now `"
-                    + Quote.sentence(aside) + "`.");
+                    + Messages.sentence(aside) + "`.");
         }
     }
 
@@ -206,8 +206,8 @@ public final class JournalFile implements AutoCloseable {
             entries++;
             last = line;
         } catch (IOException e) {
-            throw new RecorderFault("The journal " + Quote.of(name) + " cannot be written: "
-                    + Quote.sentence(String.valueOf(e.getMessage())) + ".");
+            throw new RecorderFault("The journal " + Messages.of(name) + " cannot be written: "
+                    + Messages.sentence(String.valueOf(e.getMessage())) + ".");
         }
         if (entry.step() == null && !(entry instanceof Entry.Finished)) {
             progress.add(entry); // the engine adds what it writes itself
@@ -238,7 +238,7 @@ public final class JournalFile implements AutoCloseable {
                 file.close();
             }
         } catch (IOException e) {
-            throw new RecorderFault("The journal " + Quote.of(name) + " cannot be closed.");
+            throw new RecorderFault("The journal " + Messages.of(name) + " cannot be closed.");
         }
     }
 }

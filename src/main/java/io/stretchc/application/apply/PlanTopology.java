@@ -5,7 +5,7 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -42,7 +42,7 @@ final class PlanTopology {
     }
 
     /** The topology. */
-    LiveTopology find() throws ApplyFailure, LoginFault {
+    LiveTopology find() throws ApplyFailure, CredentialsException {
         List<Path> places = places();
         if (places.isEmpty()) {
             throw ApplyFailure.refused("""
@@ -85,7 +85,7 @@ final class PlanTopology {
      * The hash of the topology that the plan was made from. Plans of format 1 do not have it: until a copy is kept beside
      * such a plan, the name of the cluster decides, and a plan that has not begun is made again and compared in any case.
      */
-    private String hash() throws LoginFault {
+    private String hash() throws CredentialsException {
         if (!plan.topology().hash().isEmpty() || !begun || !Files.isRegularFile(copy())) {
             return plan.topology().hash();
         }
@@ -138,7 +138,7 @@ final class PlanTopology {
         return JournalFile.topologyOf(options.file());
     }
 
-    private List<Path> places() throws LoginFault {
+    private List<Path> places() throws CredentialsException {
         List<Path> all = new ArrayList<>(named());
         if (begun && Files.isRegularFile(copy())) {
             all.add(copy());
@@ -146,7 +146,7 @@ final class PlanTopology {
         return all;
     }
 
-    private List<Path> named() throws LoginFault {
+    private List<Path> named() throws CredentialsException {
         if (options.topology() != null) {
             return List.of(Path.of(options.topology()));
         }

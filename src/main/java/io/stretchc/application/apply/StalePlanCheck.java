@@ -8,7 +8,7 @@ import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.ObservedConfiguration;
@@ -128,7 +128,7 @@ record StalePlanCheck(
                 .filter(server -> seen.server(server).isEmpty())
                 .distinct()
                 .toList();
-        return servers.isEmpty() ? "" : " " + Quote.text("""
+        return servers.isEmpty() ? "" : " " + Messages.text("""
                 It relies on %s, but there is no answer from [it: apply again when it answers|them: apply again when
                 they answer].""", servers);
     }

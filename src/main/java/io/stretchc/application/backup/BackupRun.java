@@ -4,7 +4,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
 import io.stretchc.backups.store.BackupDirectory;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.backups.store.StreamBackups;
 import io.stretchc.backups.store.StreamBackups.Target;
 import io.stretchc.cluster.observe.QueryFault;
@@ -12,7 +12,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.release.ServerFact;
@@ -31,24 +31,24 @@ public record BackupRun(Console console, String out, int parallel, int chunk, in
     /** Selects the streams to back up; empty lists select all. */
     public BackupView take(
             ClusterSnapshot seen, LiveAccounts accounts, List<String> onlyAccounts, List<String> onlyStreams)
-            throws QueryFault, BackupFault {
+            throws QueryFault, BackupException {
         List<StreamState> wanted = seen.streams().stream()
                 .filter(s -> onlyAccounts.isEmpty() || onlyAccounts.contains(s.account()))
                 .filter(s -> onlyStreams.isEmpty() || onlyStreams.contains(s.name()))
                 .toList();
         for (String name : onlyStreams) {
             if (wanted.stream().noneMatch(s -> s.name().equals(name))) {
-                throw new BackupFault("The cluster has no stream " + Quote.of(name)
-                        + (onlyAccounts.isEmpty() ? "" : " in " + Quote.all(onlyAccounts)) + ".");
+                throw new BackupException("The cluster has no stream " + Messages.of(name)
+                        + (onlyAccounts.isEmpty() ? "" : " in " + Messages.all(onlyAccounts)) + ".");
             }
         }
         for (String name : onlyAccounts) {
             if (wanted.stream().noneMatch(s -> s.account().equals(name))) {
-                throw new BackupFault("The cluster has no streams in an account " + Quote.of(name) + ".");
+                throw new BackupException("The cluster has no streams in an account " + Messages.of(name) + ".");
             }
         }
         for (Gap gap : seen.gaps()) {
-            console.say("  not seen: " + Quote.plain(gap.subject()) + ": " + Quote.sentence(gap.reason()));
+            console.say("  not seen: " + Messages.plain(gap.subject()) + ": " + Messages.sentence(gap.reason()));
         }
         var lines = new ArrayList<Line>();
         var able = new ArrayList<StreamState>();
@@ -84,9 +84,9 @@ public record BackupRun(Console console, String out, int parallel, int chunk, in
     }
 
     private List<Line> take(List<StreamState> streams, LiveAccounts accounts, ClusterSnapshot seen)
-            throws QueryFault, BackupFault {
+            throws QueryFault, BackupException {
         long bytes = streams.stream().mapToLong(StreamState::bytes).sum();
-        String what = "backing up " + Quote.count(streams.size(), "stream");
+        String what = "backing up " + Messages.count(streams.size(), "stream");
         try (var directory = BackupDirectory.open(out)) {
             var progress = new TransferProgress(console, what, bytes);
             var backups = new StreamBackups(
@@ -97,10 +97,10 @@ public record BackupRun(Console console, String out, int parallel, int chunk, in
                 tasks.add(() -> new Line(s.account(), s.name(), backups.take(target, progress::more)));
             }
             return Threads.together("backup", parallel, tasks, Exception.class, InterruptedException::new);
-        } catch (QueryFault | BackupFault | RuntimeException e) {
+        } catch (QueryFault | BackupException | RuntimeException e) {
             throw e;
         } catch (InterruptedException e) {
-            throw new BackupFault("Interrupted. Run the same command again to continue.");
+            throw new BackupException("Interrupted. Run the same command again to continue.");
         } catch (Exception e) {
             throw new IllegalStateException("a backup ended in an unknown way", e);
         }

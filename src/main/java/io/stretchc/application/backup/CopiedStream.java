@@ -1,8 +1,8 @@
 package io.stretchc.application.backup;
 
 import io.stretchc.backups.codec.StoredConfig;
-import io.stretchc.backups.store.BackupFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.backups.store.BackupException;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ record CopiedStream(Path directory, String account, String name) {
      *
      * @param account its account; null if only one account has a stream of this name
      */
-    static CopiedStream in(Path copy, @Nullable String account, String name) throws BackupFault {
+    static CopiedStream in(Path copy, @Nullable String account, String name) throws BackupException {
         List<CopiedStream> all;
         try (Stream<Path> files = Files.find(
                 copy.toAbsolutePath().normalize(), DEPTH, (p, a) -> p.endsWith(CONFIGURATION) && of(p) != null)) {
@@ -32,24 +32,25 @@ record CopiedStream(Path directory, String account, String name) {
                     .sorted(Comparator.comparing(CopiedStream::account).thenComparing(CopiedStream::name))
                     .toList();
         } catch (IOException | java.io.UncheckedIOException e) {
-            throw new BackupFault("The copy in " + Quote.of(copy) + " cannot be read.");
+            throw new BackupException("The copy in " + Messages.of(copy) + " cannot be read.");
         }
         List<CopiedStream> found = all.stream()
                 .filter(s -> s.name.equals(name) && (account == null || s.account.equals(account)))
                 .toList();
         if (found.size() > 1) {
-            throw new BackupFault(Quote.text("""
+            throw new BackupException(Messages.text("""
                     Several streams below `%s` are called `%s`, in %s. Name the account with `--account`, or the
                     directory of one server.""", copy, name, names(found, CopiedStream::account)));
         }
         if (found.isEmpty()) {
             String others = all.isEmpty()
                     ? ". Name the store of a server: the directory that contains `jetstream`."
-                    : Quote.text(", but there are %s.", names(all, CopiedStream::name));
-            throw new BackupFault("There is no stream " + Quote.of(name) + " below " + Quote.of(copy) + others);
+                    : Messages.text(", but there are %s.", names(all, CopiedStream::name));
+            throw new BackupException(
+                    "There is no stream " + Messages.of(name) + " below " + Messages.of(copy) + others);
         }
         if (Files.exists(found.get(0).directory.resolve("meta.key"))) {
-            throw new BackupFault(
+            throw new BackupException(
                     "The store is encrypted. Start a nats-server of its own on a copy, with the key of the"
                             + " cluster, and use `stretchc backup` there.");
         }
@@ -70,13 +71,14 @@ record CopiedStream(Path directory, String account, String name) {
                 : null;
     }
 
-    StoredConfig configuration() throws BackupFault {
+    StoredConfig configuration() throws BackupException {
         Path file = directory.resolve(CONFIGURATION);
         try {
             return StoredConfig.read(Files.readString(file))
-                    .orElseThrow(() -> new BackupFault(Quote.of(file) + " is not the configuration of a stream."));
+                    .orElseThrow(
+                            () -> new BackupException(Messages.of(file) + " is not the configuration of a stream."));
         } catch (IOException e) {
-            throw new BackupFault(Quote.of(file) + " cannot be read.");
+            throw new BackupException(Messages.of(file) + " cannot be read.");
         }
     }
 

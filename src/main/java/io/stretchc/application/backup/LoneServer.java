@@ -1,13 +1,13 @@
 package io.stretchc.application.backup;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.lab.binary.ServerBinary;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Processes;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.Login;
 import java.io.IOException;
@@ -28,14 +28,14 @@ final class LoneServer implements AutoCloseable {
 
     private final Path directory;
     private final Console console;
-    private final LabServer server;
+    private final LocalServer server;
     private final String password = UUID.randomUUID().toString();
 
     /** Prepares a server; all that it writes is in this directory. */
     LoneServer(Path directory, ServerBinary binary, Console console) throws IOException {
         this.directory = directory;
         this.console = console;
-        server = new LabServer(
+        server = new LocalServer(
                 new ServerName("salvage"),
                 Role.SERVER,
                 "",
@@ -64,7 +64,7 @@ final class LoneServer implements AutoCloseable {
     }
 
     /** Starts it, and waits until it has read its store. */
-    Login start() throws BackupFault {
+    Login start() throws BackupException {
         try {
             Processes.startAndWait(server, directory, Map.of());
             while (Processes.of(List.of(server)).containsKey(server)) {
@@ -79,24 +79,24 @@ final class LoneServer implements AutoCloseable {
                 console.pause(LOOK);
             }
             List<String> log = Files.readAllLines(server.log());
-            throw new BackupFault("nats-server " + server.version() + " ended: "
-                    + Quote.sentence(log.isEmpty() ? "it said nothing" : log.get(log.size() - 1)));
-        } catch (LabFault | IOException e) {
-            throw new BackupFault(String.valueOf(e.getMessage()));
+            throw new BackupException("nats-server " + server.version() + " ended: "
+                    + Messages.sentence(log.isEmpty() ? "it said nothing" : log.get(log.size() - 1)));
+        } catch (LocalServerException | IOException e) {
+            throw new BackupException(String.valueOf(e.getMessage()));
         }
     }
 
     /** Stops it in order, so that everything is on its disk. */
-    void stop() throws BackupFault {
+    void stop() throws BackupException {
         try {
             Processes.end(server); // it deletes the file with its port
-        } catch (LabFault e) {
-            throw new BackupFault(e.getMessage());
+        } catch (LocalServerException e) {
+            throw new BackupException(e.getMessage());
         }
     }
 
     @Override
-    public void close() throws BackupFault {
+    public void close() throws BackupException {
         stop();
     }
 }

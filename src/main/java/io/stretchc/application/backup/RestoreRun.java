@@ -1,26 +1,26 @@
 package io.stretchc.application.backup;
 
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.backups.codec.ReplicaStores;
 import io.stretchc.backups.codec.StreamLook;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.store.Accounts;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.backups.store.BackupSearch;
 import io.stretchc.backups.store.ConsumerRestore;
 import io.stretchc.backups.store.StoredBackup;
-import io.stretchc.backups.store.TransferFault;
+import io.stretchc.backups.store.TransferException;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.JnatsQuery;
-import io.stretchc.nats.LoginFault;
 import io.stretchc.nats.Logins;
 import io.stretchc.release.ServerFact;
 import io.stretchc.render.BackupView;
@@ -68,7 +68,7 @@ public record RestoreRun(
         }
     }
 
-    public ExitCode run() throws QueryFault, LoginFault, BackupFault {
+    public ExitCode run() throws QueryFault, CredentialsException, BackupException {
         List<BackupSearch.Found> found = found();
         Logins logins = check ? null : connection.logins(console, topology);
         var wanted = new ArrayList<Wanted>();
@@ -76,7 +76,7 @@ public record RestoreRun(
         for (BackupSearch.Found f : found) {
             try {
                 wanted.add(wanted(f, logins));
-            } catch (BackupFault e) {
+            } catch (BackupException e) {
                 damaged = true;
                 console.say("stretchc: " + e.getMessage());
             }
@@ -103,14 +103,14 @@ public record RestoreRun(
     }
 
     /** Reads one backup to its end. */
-    private Wanted wanted(BackupSearch.Found f, @Nullable Logins logins) throws BackupFault {
+    private Wanted wanted(BackupSearch.Found f, @Nullable Logins logins) throws BackupException {
         if (!f.fault().isEmpty()) {
-            throw new BackupFault(f.fault());
+            throw new BackupException(f.fault());
         }
         StoredBackup.Whole whole = f.backup().check();
         String name = whole.file().stream();
         if (name.isEmpty() || name.matches(ODD)) {
-            throw new BackupFault(Quote.text("""
+            throw new BackupException(Messages.text("""
                     The backup in `%s` is of a stream `%s`, and nats-server accepts no stream of that
                     name.""", f.backup().directory(), name));
         }
@@ -124,7 +124,7 @@ public record RestoreRun(
         }
     }
 
-    private List<BackupSearch.Found> found() throws BackupFault {
+    private List<BackupSearch.Found> found() throws BackupException {
         List<BackupSearch.Found> all = BackupSearch.below(directory);
         List<BackupSearch.Found> chosen = all.stream()
                 .filter(f -> streams.isEmpty() || !f.fault().isEmpty() || streams.contains(f.stream()))
@@ -132,14 +132,14 @@ public record RestoreRun(
                         account == null || f.account().isEmpty() || f.account().equals(account) || !f.told())
                 .toList();
         if (chosen.isEmpty()) {
-            throw new BackupFault("There is no matching backup below " + Quote.of(directory)
+            throw new BackupException("There is no matching backup below " + Messages.of(directory)
                     + (all.isEmpty() ? "" : ", but there are other backups") + ".");
         }
         return chosen;
     }
 
     /** The account in the manifest, the one that was named, that of the directory around it, or the only one there is. */
-    private String account(BackupSearch.Found f, @Nullable Logins logins) throws BackupFault {
+    private String account(BackupSearch.Found f, @Nullable Logins logins) throws BackupException {
         if (account != null) {
             return account;
         }
@@ -152,17 +152,17 @@ public record RestoreRun(
         if (known.size() == 1) {
             return known.first();
         }
-        throw new BackupFault(Quote.text("""
+        throw new BackupException(Messages.text("""
                 The backup in `%s` does not say which account it belongs to; name the account with
                 `--account`.""", f.backup().directory()));
     }
 
-    private static void twice(List<Wanted> wanted) throws BackupFault {
+    private static void twice(List<Wanted> wanted) throws BackupException {
         var seen = new HashMap<List<String>, Wanted>();
         for (Wanted w : wanted) {
             Wanted other = seen.put(List.of(w.account(), w.stream()), w);
             if (other != null) {
-                throw new BackupFault(Quote.text(
+                throw new BackupException(Messages.text(
                         """
                         There are two backups of the stream `%s`, in `%s` and `%s`. Name the directory of one of
                         them.""", w.stream(), other.backup().directory(), w.backup().directory()));
@@ -180,7 +180,7 @@ public record RestoreRun(
                 new StreamLook(accounts.query(w.account())).names().forEach(n -> there.add(List.of(w.account(), n)));
             }
             if (there.contains(List.of(w.account(), w.stream()))) {
-                sentences.add(Quote.text("""
+                sentences.add(Messages.text("""
                         The stream `%s` of `%s` exists already. Delete it first if you want to replace
                         it.""", w.stream(), w.account()));
             }
@@ -188,7 +188,7 @@ public record RestoreRun(
         }
         sentences.forEach(s -> console.say("refused: " + s));
         if (!sentences.isEmpty()) {
-            throw new Ended(ExitCode.REFUSED, null);
+            throw new CommandExitException(ExitCode.REFUSED, null);
         }
     }
 
@@ -208,7 +208,7 @@ public record RestoreRun(
                     new StreamLook.Taker(w.stream(), w.backup().file().sources())));
             here.forEach(w -> takers.stream()
                     .filter(t -> t.sources().contains(w.stream()))
-                    .forEach(t -> console.say(Quote.text("""
+                    .forEach(t -> console.say(Messages.text("""
                             note: the stream `%s` has `%s` as its source, and on nats-server %s it takes every restored
                             message of it once more.""", t.stream(), w.stream(), version))));
         }
@@ -222,23 +222,24 @@ public record RestoreRun(
     }
 
     private void restore(Wanted w, Accounts accounts, ReplicaStores stores) throws QueryFault {
-        String name = "the stream " + Quote.of(w.stream()) + " of " + Quote.of(w.account());
+        String name = "the stream " + Messages.of(w.stream()) + " of " + Messages.of(w.account());
         try {
             long size = java.nio.file.Files.size(w.backup().archive());
-            var progress = new TransferProgress(console, "restoring " + Quote.plain(w.stream()), size);
+            var progress = new TransferProgress(console, "restoring " + Messages.plain(w.stream()), size);
             w.backup().restore(accounts.transfer(w.account()), tags, replicas, progress::more);
-        } catch (TransferFault e) {
+        } catch (TransferException e) {
             String why = String.valueOf(e.getMessage());
             boolean exists = why.contains("/10130 ");
             console.say((exists ? "refused: " : "stretchc: ") + name + " was not restored: " + why + "."
                     + (why.contains("/10005 ") ? " Name other servers with `--tag`, or fewer `--replicas`." : ""));
-            throw new Ended(exists ? ExitCode.REFUSED : ExitCode.STOPPED, null);
+            throw new CommandExitException(exists ? ExitCode.REFUSED : ExitCode.STOPPED, null);
         } catch (IOException e) {
-            throw new Ended(ExitCode.STOPPED, name + " was not restored: its backup can no longer be read.");
+            throw new CommandExitException(
+                    ExitCode.STOPPED, name + " was not restored: its backup can no longer be read.");
         }
         StreamLook.Info i = settled(w, new StreamLook(accounts.query(w.account())), stores)
                 .orElseThrow(
-                        () -> new Ended(
+                        () -> new CommandExitException(
                                 ExitCode.STOPPED,
                                 name
                                         + " was restored, but does not have all its replicas yet. Check it with `stretchc status`."));
@@ -246,14 +247,14 @@ public record RestoreRun(
         recreateConsumers(missing, accounts.query(w.account()), name);
         missing.remarks()
                 .forEach(remark ->
-                        console.say(Quote.plain(w.account()) + "/" + Quote.plain(w.stream()) + ": " + remark));
+                        console.say(Messages.plain(w.account()) + "/" + Messages.plain(w.stream()) + ": " + remark));
         int consumers =
                 w.backup().contents().consumers().size() + missing.consumers().size();
-        console.println(Quote.plain(w.account()) + " " + Quote.plain(w.stream()) + ": "
-                + Quote.count(i.state().messages(), "message")
-                + ", last sequence " + i.state().lastSequence() + ", " + Quote.count(consumers, "consumer") + ", "
-                + Quote.count(i.replicas(), "replica")
-                + (i.leader().isEmpty() ? "" : ", led by " + Quote.plain(i.leader())));
+        console.println(Messages.plain(w.account()) + " " + Messages.plain(w.stream()) + ": "
+                + Messages.count(i.state().messages(), "message")
+                + ", last sequence " + i.state().lastSequence() + ", " + Messages.count(consumers, "consumer") + ", "
+                + Messages.count(i.replicas(), "replica")
+                + (i.leader().isEmpty() ? "" : ", led by " + Messages.plain(i.leader())));
     }
 
     /** Creates the consumers that the archive lacks. Right after a restore, the first attempts may fail. */
@@ -268,15 +269,15 @@ public record RestoreRun(
             failure = missing.create(account);
         }
         if (failure.isPresent()) {
-            throw new Ended(
+            throw new CommandExitException(
                     ExitCode.STOPPED,
-                    Quote.text(
+                    Messages.text(
                             """
                     %s was restored without some of its consumers: %s. Their settings and positions are in %s; create
                     them with `nats consumer add`.""",
                             stream,
                             failure.get(),
-                            Quote.shown(missing.backup()
+                            Messages.shown(missing.backup()
                                     .directory()
                                     .resolve(StoredBackup.MANIFEST)
                                     .toString())));
@@ -313,7 +314,7 @@ public record RestoreRun(
         }
         List<Long> lastSequences = stores.lastSequences(w.account(), w.stream());
         if (lastSequences.isEmpty()) {
-            console.say(Quote.text("""
+            console.say(Messages.text("""
                     Not checked: whether each replica of `%s` has its messages yet. No server reported the stream to
                     this user; that needs the system account.""", w.account() + "/" + w.stream()));
             return true;
@@ -326,9 +327,10 @@ public record RestoreRun(
 
     private static String whole(Wanted w) {
         BackupManifest.State s = w.backup().file().counts();
-        return (w.account().isEmpty() ? "" : Quote.plain(w.account()) + " ") + Quote.plain(w.stream()) + ": complete, "
-                + Quote.count(s.messages(), "message") + ", last sequence " + s.lastSequence() + ", "
-                + Quote.count(
+        return (w.account().isEmpty() ? "" : Messages.plain(w.account()) + " ") + Messages.plain(w.stream())
+                + ": complete, "
+                + Messages.count(s.messages(), "message") + ", last sequence " + s.lastSequence() + ", "
+                + Messages.count(
                         w.backup().contents().consumers().size()
                                 + new ConsumerRestore(w.backup()).consumers().size(),
                         "consumer")

@@ -6,18 +6,18 @@ import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.backups.codec.StreamLook;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
 import io.stretchc.backups.store.BackupDirectory;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.backups.store.StreamBackups;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.JetStreamError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.ShownWord;
-import io.stretchc.lab.binary.BinaryFault;
+import io.stretchc.lab.binary.BinaryException;
 import io.stretchc.lab.binary.BinaryFinder;
 import io.stretchc.lab.binary.ServerBinary;
 import io.stretchc.lab.binary.WantedVersion;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.Login;
 import io.stretchc.nats.Logins;
@@ -58,7 +58,7 @@ public record SalvageRun(
     private static final StreamBackups.Settings PIECES =
             new StreamBackups.Settings(128 << 10, 8 << 20, Duration.ofSeconds(20));
 
-    public ExitCode run() throws QueryFault, BackupFault {
+    public ExitCode run() throws QueryFault, BackupException {
         CopiedStream copied = CopiedStream.in(Path.of(copy), account, stream);
         ServerBinary binary = binary();
         try (var backups = BackupDirectory.open(out)) {
@@ -70,22 +70,22 @@ public record SalvageRun(
                 AtomicFile.delete(work);
             }
         } catch (IOException e) {
-            throw new BackupFault("The messages cannot be copied to " + Quote.of(out)
+            throw new BackupException("The messages cannot be copied to " + Messages.of(out)
                     + "; it needs room for two copies of the stream.");
         }
     }
 
-    private ServerBinary binary() throws BackupFault {
+    private ServerBinary binary() throws BackupException {
         try {
             return new BinaryFinder(console.environment(), console.err()::println, console.clock()::now)
                     .fetch(WantedVersion.exactly(version));
-        } catch (BinaryFault e) {
-            throw new BackupFault(e.line());
+        } catch (BinaryException e) {
+            throw new BackupException(e.line());
         }
     }
 
     /** Lets the server create the stream, and gives it the messages while it does not run. */
-    private static void read(CopiedStream copied, LoneServer server) throws QueryFault, BackupFault, IOException {
+    private static void read(CopiedStream copied, LoneServer server) throws QueryFault, BackupException, IOException {
         try (var account = accounts(copied, server.start())) {
             ask(
                     account.query(copied.account()),
@@ -96,7 +96,8 @@ public record SalvageRun(
         copied.into(server.store());
     }
 
-    private ExitCode saved(CopiedStream copied, Login login, BackupDirectory backups) throws QueryFault, BackupFault {
+    private ExitCode saved(CopiedStream copied, Login login, BackupDirectory backups)
+            throws QueryFault, BackupException {
         try (var account = accounts(copied, login)) {
             ClusterQuery query = account.query(copied.account());
             var look = new StreamLook(query);
@@ -105,7 +106,7 @@ public record SalvageRun(
             }
             long messages = messages(look, copied.name());
             if (messages == 0) {
-                console.println("The store has no message of " + Quote.of(copied.name())
+                console.println("The store has no message of " + Messages.of(copied.name())
                         + (after > 0 ? " after sequence " + after : "") + ".");
                 return ExitCode.OK;
             }
@@ -117,17 +118,17 @@ public record SalvageRun(
             Outcome outcome = new StreamBackups(backups, account, console.clock()::now, PIECES)
                     .take(new StreamBackups.Target(copied.account(), name, "", version, List.of()), more -> {});
             if (outcome instanceof Outcome.Failed failed) {
-                return console.end(ExitCode.STOPPED, Quote.of(name) + " was not saved: " + failed.why() + ".");
+                return console.end(ExitCode.STOPPED, Messages.of(name) + " was not saved: " + failed.why() + ".");
             }
             long kept = messages(look, name);
-            console.println(Quote.plain(copied.account()) + " " + Quote.plain(name) + ": "
-                    + Quote.count(kept, "message") + " saved in " + out);
+            console.println(Messages.plain(copied.account()) + " " + Messages.plain(name) + ": "
+                    + Messages.count(kept, "message") + " saved in " + out);
             console.err()
                     .println("Bring " + (kept == 1 ? "it" : "them") + " into a cluster with: stretchc restore-stream "
                             + ShownWord.of(out) + " --replicas "
                             + copied.configuration().replicas() + " --topology TOPOLOGY");
             if (kept < messages) {
-                console.say(Quote.text("""
+                console.say(Messages.text("""
                         note: %s of %s messages were left out, since nats-server takes each message id once. Without `--as`,
                         all of them are saved.""", messages - kept, messages));
             }
@@ -137,7 +138,7 @@ public record SalvageRun(
 
     /** Lets a stream of another name take all messages, and no more than these. */
     private void renamed(CopiedStream copied, String name, long messages, ClusterQuery query, StreamLook look)
-            throws QueryFault, BackupFault {
+            throws QueryFault, BackupException {
         String config = "{\"name\":\"" + name + "\",\"storage\":\"file\",\"num_replicas\":1,\"duplicate_window\":"
                 + Duration.ofMillis(100).toNanos() + ",\"subjects\":[\"" + name + ".>\"]";
         ask(query, "STREAM.CREATE." + name, config + ",\"sources\":[{\"name\":\"" + copied.name() + "\"}]}");
@@ -165,13 +166,13 @@ public record SalvageRun(
         return new LiveAccounts(new Logins(login, new TreeMap<>(Map.of(copied.account(), login)), "salvage"));
     }
 
-    private static void ask(ClusterQuery query, String request, String payload) throws QueryFault, BackupFault {
+    private static void ask(ClusterQuery query, String request, String payload) throws QueryFault, BackupException {
         Reply reply = query.ask(Login.JETSTREAM + "." + request, payload, ANSWER);
         Optional<String> fault = reply instanceof Reply.Answer answer
                 ? JetStreamError.in(answer.text())
                 : Optional.of("there is no answer");
         if (fault.isPresent()) {
-            throw new BackupFault("nats-server refused `" + request + "`: " + Quote.sentence(fault.get()) + ".");
+            throw new BackupException("nats-server refused `" + request + "`: " + Messages.sentence(fault.get()) + ".");
         }
     }
 }

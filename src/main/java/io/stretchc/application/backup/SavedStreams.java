@@ -1,7 +1,7 @@
 package io.stretchc.application.backup;
 
 import io.stretchc.backups.manifest.BackupManifest;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.backups.store.BackupSearch;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -16,7 +16,7 @@ public record SavedStreams(SortedMap<StreamId, Saved> newest) {
     public record Saved(Instant made, long last) {}
 
     /** Looks for backups below a directory; their archives are not read. */
-    public static SavedStreams below(String directory) throws BackupFault {
+    public static SavedStreams below(String directory) throws BackupException {
         var newest = new TreeMap<StreamId, Saved>();
         for (BackupSearch.Found found : BackupSearch.below(directory)) {
             if (found.fault().isEmpty()) {

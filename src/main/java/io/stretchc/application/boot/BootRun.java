@@ -1,21 +1,21 @@
 package io.stretchc.application.boot;
 
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.BootCheck;
 import io.stretchc.cluster.status.BootCheck.Decision;
 import io.stretchc.cluster.status.BootCheck.Outcome;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.imported.ServerConf;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.InputFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,13 +34,13 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
             + " all sites, start the server yourself.";
 
     /** Checks the server that this configuration file is for. */
-    public ExitCode run(String configFile) throws ConfFault {
+    public ExitCode run(String configFile) throws ConfException {
         ServerConf config = read(configFile);
-        String name = Quote.of(config.name());
+        String name = Messages.of(config.name());
         Decision decision;
         try {
             decision = decide(config);
-        } catch (QueryFault | LoginFault e) {
+        } catch (QueryFault | CredentialsException e) {
             console.println("not yet: " + name + " stays stopped, because its membership cannot be checked. "
                     + e.getMessage() + " " + MANUAL_START);
             return ExitCode.of(e);
@@ -62,7 +62,7 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
         return exit;
     }
 
-    private Decision decide(ServerConf config) throws ConfFault, QueryFault, LoginFault {
+    private Decision decide(ServerConf config) throws ConfException, QueryFault, CredentialsException {
         if (!topology.source().cluster().fenced()) {
             return new Decision(Outcome.START, "The topology sets `fencing: false`; nothing was checked.");
         }
@@ -73,15 +73,16 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
             return new Decision(Outcome.START, "It belongs to a leaf cluster, which has no failover.");
         }
         if (!topology.backbone().name().equals(config.cluster())) {
-            throw new ConfFault(config.file(), "this server belongs to no cluster of the topology.");
+            throw new ConfException(config.file(), "this server belongs to no cluster of the topology.");
         }
         String store = config.meaning().block("jetstream").text("store_dir");
         if (store == null) {
-            throw new ConfFault(config.file(), "there is no `store_dir`; name a file that `stretchc compile` wrote.");
+            throw new ConfException(
+                    config.file(), "there is no `store_dir`; name a file that `stretchc compile` wrote.");
         }
         Optional<Instant> lastActive = lastActive(store);
         if (lastActive.isEmpty()) {
-            return new Decision(Outcome.FENCED, Quote.text("""
+            return new Decision(Outcome.FENCED, Messages.text("""
                     Its store `%s` has no Raft state: the disk is new or not mounted, or the server was removed from the
                     cluster.""", store));
         }
@@ -98,24 +99,24 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
         try {
             return RaftState.lastWritten(Path.of(store));
         } catch (IOException | UncheckedIOException | InvalidPathException e) {
-            throw new Ended(
+            throw new CommandExitException(
                     ExitCode.INVALID,
-                    "The store " + Quote.of(store) + " cannot be read. Run this check as the user of the server.");
+                    "The store " + Messages.of(store) + " cannot be read. Run this check as the user of the server.");
         }
     }
 
     /** The included files hold accounts and secrets, which the check does not need. */
-    private static ServerConf read(String file) throws ConfFault {
+    private static ServerConf read(String file) throws ConfException {
         try {
             byte[] text = InputFile.read(InputFile.path(file), LARGEST_CONFIG);
             ServerConf config =
                     ServerConf.of(file, ConfReader.plain().read(file, new String(text, StandardCharsets.UTF_8)));
             if (!config.named()) {
-                throw new ConfFault(file, "there is no `server_name`; name a file that `stretchc compile` wrote.");
+                throw new ConfException(file, "there is no `server_name`; name a file that `stretchc compile` wrote.");
             }
             return config;
         } catch (InputFile.Unreadable e) {
-            throw new ConfFault(file, "the file cannot be read: " + e.why() + ".");
+            throw new ConfException(file, "the file cannot be read: " + e.why() + ".");
         }
     }
 }

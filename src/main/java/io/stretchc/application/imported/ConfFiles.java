@@ -3,12 +3,12 @@ package io.stretchc.application.imported;
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.imported.Deployment;
 import io.stretchc.compiler.imported.ServerConf;
 import io.stretchc.compiler.imported.TopologyImport;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.InputFile;
 import java.io.File;
 import java.io.IOException;
@@ -66,7 +66,7 @@ public final class ConfFiles {
                     || (STARTING.matcher(name).matches()
                             && new File(name).isFile()
                             && DEPLOYED.matcher(required(name)).find());
-        } catch (ConfFault e) {
+        } catch (ConfException e) {
             return false; // whoever reads it says why
         }
     }
@@ -77,7 +77,7 @@ public final class ConfFiles {
      * @param cluster the cluster to take where there are several; null to take all
      */
     public static List<ServerConf> read(List<String> names, @Nullable String cluster, Console console)
-            throws ConfFault {
+            throws ConfException {
         return new ConfFiles(console, cluster).servers(names);
     }
 
@@ -95,11 +95,13 @@ public final class ConfFiles {
         servers.stream()
                 .filter(s -> !wanted.equals(s.cluster()))
                 .forEach(s -> console.say("skipped " + (s.reported() ? s.name() : s.file()) + ": this server is "
-                        + (s.cluster() == null ? "in no cluster." : "in the cluster " + Quote.of(s.cluster()) + ".")));
+                        + (s.cluster() == null
+                                ? "in no cluster."
+                                : "in the cluster " + Messages.of(s.cluster()) + ".")));
         return servers.stream().filter(s -> wanted.equals(s.cluster())).toList();
     }
 
-    private List<ServerConf> servers(List<String> names) throws ConfFault {
+    private List<ServerConf> servers(List<String> names) throws ConfException {
         ConfReader reader = reader(Map.of(), Map.of());
         for (String name : names) {
             Path path = path(name);
@@ -112,7 +114,7 @@ public final class ConfFiles {
                     if (!read.containsKey(file)) {
                         read(file, reader, false);
                     }
-                } catch (ConfFault e) {
+                } catch (ConfException e) {
                     console.say("skipped " + e.getMessage());
                 }
             }
@@ -121,7 +123,7 @@ public final class ConfFiles {
                 .flatMap(r -> r.unread().stream())
                 .distinct()
                 .forEach(f -> console.say(
-                        "The included file " + Quote.of(f) + " is not here, so nothing is known of its settings."));
+                        "The included file " + Messages.of(f) + " is not here, so nothing is known of its settings."));
         readers.stream().flatMap(r -> r.broken().stream()).distinct().forEach(console::say);
         read.keySet().removeIf(f -> !names.contains(f) && included.contains(normal(f)));
         boolean alone = read.size() == 1; // nothing tells on which address, but nats-server has defaults
@@ -134,7 +136,7 @@ public final class ConfFiles {
             }
         });
         if (servers.isEmpty()) {
-            throw new ConfFault(names.get(0), "there is no configuration of a nats-server here; name its file.");
+            throw new ConfException(names.get(0), "there is no configuration of a nats-server here; name its file.");
         }
         List<ServerConf> chosen =
                 of(cluster, servers.size() == 1 ? servers.get(0).servers() : servers, console);
@@ -145,17 +147,17 @@ public final class ConfFiles {
     }
 
     /** Refuses two configurations of the same server, as of a test and a production cluster. */
-    private static void distinct(List<ServerConf> servers) throws ConfFault {
+    private static void distinct(List<ServerConf> servers) throws ConfException {
         var files = new HashMap<String, String>();
         for (ServerConf s : servers) {
             String other = files.putIfAbsent(s.name(), s.file());
             if (other != null) {
-                throw new ConfFault(
+                throw new ConfException(
                         s.file(),
-                        "the server " + Quote.of(s.name())
+                        "the server " + Messages.of(s.name())
                                 + (other.equals(s.file())
                                         ? " runs twice with this configuration; give each its own `server_name`."
-                                        : " has another configuration in " + Quote.of(other)
+                                        : " has another configuration in " + Messages.of(other)
                                                 + "; name only the files of the servers that run."));
             }
         }
@@ -166,10 +168,10 @@ public final class ConfFiles {
      *
      * @param named whether a person named the file; one of a directory need not be for servers at all
      */
-    private void read(String file, ConfReader reader, boolean named) throws ConfFault {
+    private void read(String file, ConfReader reader, boolean named) throws ConfException {
         String text = required(file);
         if (named && text.isBlank()) {
-            throw new ConfFault(file, "the file is empty. Copy it from the host of the server again.");
+            throw new ConfException(file, "the file is empty. Copy it from the host of the server again.");
         }
         List<Deployment.Started> started = Deployment.in(file, text, cluster);
         if (started == null) {
@@ -178,10 +180,10 @@ public final class ConfFiles {
                 ConfBlock conf;
                 try {
                     conf = reader.read(file, text);
-                } catch (ConfFault e) {
+                } catch (ConfException e) {
                     throw !starting
                             ? e
-                            : new ConfFault(
+                            : new ConfException(
                                     file,
                                     "there is no configuration of a nats-server here. `import` takes ConfigMaps and pods of"
                                             + " Kubernetes, values of the official Helm chart, and compose files.");
@@ -222,7 +224,7 @@ public final class ConfFiles {
     }
 
     /** The configuration that a file of another kind names: where that says, or else beside it. */
-    private String beside(String file, Deployment.Started server) throws ConfFault {
+    private String beside(String file, Deployment.Started server) throws ConfException {
         String path = Objects.requireNonNull(server.path());
         String directory = file.substring(0, file.lastIndexOf('/') + 1);
         for (String place : List.of(
@@ -233,30 +235,30 @@ public final class ConfFiles {
                 return place;
             }
         }
-        throw new ConfFault(
+        throw new ConfException(
                 file,
-                "the server " + Quote.of(server.name()) + " reads " + Quote.of(path)
+                "the server " + Messages.of(server.name()) + " reads " + Messages.of(path)
                         + ", which is not here. Put a copy beside this file, and import again.");
     }
 
-    private @Nullable String text(String file) throws ConfFault {
+    private @Nullable String text(String file) throws ConfException {
         included.add(normal(file));
         return Files.exists(path(file)) ? required(file) : null;
     }
 
-    private static String required(String file) throws ConfFault {
+    private static String required(String file) throws ConfException {
         try {
             byte[] bytes = InputFile.read(path(file), LARGEST);
             String code = encoding(bytes);
             if (code != null) {
-                throw new ConfFault(
+                throw new ConfException(
                         file,
                         "the file is saved as " + code + ", which nats-server cannot read. Save it as UTF-8 without"
                                 + " a byte-order mark (BOM), and import again.");
             }
             return new String(bytes, StandardCharsets.UTF_8);
         } catch (InputFile.Unreadable e) {
-            throw new ConfFault(file, "the file cannot be read: " + e.why() + ".");
+            throw new ConfException(file, "the file cannot be read: " + e.why() + ".");
         }
     }
 
@@ -267,11 +269,11 @@ public final class ConfFiles {
         return wide ? "UTF-16" : first == 0xefbb ? "UTF-8 with a byte-order mark (BOM)" : null;
     }
 
-    private static Path path(String file) throws ConfFault {
+    private static Path path(String file) throws ConfException {
         try {
             return InputFile.path(file);
         } catch (InputFile.Unreadable e) {
-            throw new ConfFault(file, "the file cannot be read: " + e.why() + ".");
+            throw new ConfException(file, "the file cannot be read: " + e.why() + ".");
         }
     }
 
@@ -279,7 +281,7 @@ public final class ConfFiles {
         return Path.of(file).toAbsolutePath().normalize().toString();
     }
 
-    private List<String> inside(Path directory) throws ConfFault {
+    private List<String> inside(Path directory) throws ConfException {
         var running = new ArrayList<String>();
         for (String file : configurations(directory)) {
             Matcher reserve = RESERVE.matcher(file);
@@ -294,7 +296,7 @@ public final class ConfFiles {
         return running;
     }
 
-    private static List<String> configurations(Path directory) throws ConfFault {
+    private static List<String> configurations(Path directory) throws ConfException {
         try (Stream<Path> files = Files.walk(directory, DEEPEST)) {
             return files.filter(Files::isRegularFile)
                     .map(Path::toString)
@@ -304,7 +306,7 @@ public final class ConfFiles {
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException e) {
-            throw new ConfFault(directory.toString(), "the directory cannot be read; check its permissions.");
+            throw new ConfException(directory.toString(), "the directory cannot be read; check its permissions.");
         }
     }
 }

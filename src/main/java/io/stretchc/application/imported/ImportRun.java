@@ -1,8 +1,8 @@
 package io.stretchc.application.imported;
 
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.application.session.Reporter;
@@ -19,15 +19,15 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.StreamRequest;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.imported.SecretFiles;
 import io.stretchc.compiler.imported.ServerConf;
 import io.stretchc.compiler.imported.StreamConf;
 import io.stretchc.compiler.imported.TopologyImport;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.OwnerOnly;
 import io.stretchc.render.ImportText;
 import java.io.IOException;
@@ -62,13 +62,13 @@ public record ImportRun(Console console) {
             Connection connection,
             String output,
             @Nullable String secrets)
-            throws QueryFault, LoginFault {
+            throws QueryFault, CredentialsException {
         boolean live = snapshot == null && (files.isEmpty() || !connection.equals(Connection.NONE));
         ClusterSnapshot seen =
                 live ? observe(connection, cluster) : snapshot == null ? null : SnapshotFile.read(snapshot, console);
         if (seen != null && files.isEmpty()) {
             ReportedServers.silent(seen)
-                    .forEach(s -> console.say("skipped " + Quote.plain(s)
+                    .forEach(s -> console.say("skipped " + Messages.plain(s)
                             + ": it reports no settings, most likely because it does not run."));
         }
         try {
@@ -79,14 +79,14 @@ public record ImportRun(Console console) {
             if (clusters.size() > 1 || (cluster != null && !clusters.contains(cluster))) {
                 return console.end(
                         ExitCode.USAGE,
-                        "the servers belong to the clusters " + Quote.all(clusters)
+                        "the servers belong to the clusters " + Messages.all(clusters)
                                 + "; name one of them with --cluster.");
             }
             if (clusters.isEmpty() && servers.size() > 1 && servers.stream().noneMatch(ServerConf::clustered)) {
                 return console.end(
                         ExitCode.USAGE,
                         "the servers "
-                                + Quote.all(
+                                + Messages.all(
                                         servers.stream().map(ServerConf::name).toList())
                                 + " are in no cluster, so each has a topology of its own; import one file at a time.");
             }
@@ -114,12 +114,13 @@ public record ImportRun(Console console) {
                                             : s.now().leader().text()))
                             .toList();
             return write(servers, TopologyImport.of(servers, runs, streams), output, secrets);
-        } catch (ConfFault e) {
+        } catch (ConfException e) {
             return console.end(ExitCode.INVALID, e.getMessage());
         }
     }
 
-    private ClusterSnapshot observe(Connection connection, @Nullable String cluster) throws QueryFault, LoginFault {
+    private ClusterSnapshot observe(Connection connection, @Nullable String cluster)
+            throws QueryFault, CredentialsException {
         try (var live = LiveCluster.connect(console.clock(), connection.logins(console, null))) {
             return live.observe(new Expected(cluster, new TreeMap<>()));
         }
@@ -134,7 +135,7 @@ public record ImportRun(Console console) {
                 Files.writeString(Path.of(output), made.text(), StandardOpenOption.CREATE_NEW);
                 console.say("wrote " + output + "; next: stretchc validate " + output);
             } catch (IOException | InvalidPathException e) {
-                throw Ended.unwritten(output, e);
+                throw CommandExitException.unwritten(output, e);
             }
         }
         String name = output.equals("-") ? "topology" : output;
@@ -152,7 +153,7 @@ public record ImportRun(Console console) {
             try {
                 write(needed, Path.of(secrets));
             } catch (IOException | InvalidPathException e) {
-                throw Ended.unwritten(secrets, e);
+                throw CommandExitException.unwritten(secrets, e);
             }
         }
         var comparison = new ConfComparison(compiler, Resources.reloads(), variable -> null);

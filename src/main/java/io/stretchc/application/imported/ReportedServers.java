@@ -1,6 +1,6 @@
 package io.stretchc.application.imported;
 
-import io.stretchc.application.session.Ended;
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.change.diff.ConfComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -10,7 +10,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.imported.ServerConf;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ public final class ReportedServers {
         // every server has these
         servers.forEach(s -> s.meaning().block("accounts").keySet().removeIf(n -> n.startsWith("$")));
         if (servers.isEmpty()) {
-            throw new Ended(
+            throw new CommandExitException(
                     ExitCode.INVALID,
                     "The snapshot contains no settings of servers. Run `stretchc observe` again with this"
                             + " version, or also name the configuration files of the servers.");
@@ -60,9 +60,10 @@ public final class ReportedServers {
                     .ifPresent(f -> {
                         List<String> names = ConfComparison.told(told, f.meaning());
                         if (!names.isEmpty()) {
-                            sentences.add(Quote.of(told.name()) + " runs with another value of " + Quote.all(names)
-                                    + " than " + f.file()
-                                    + " has. Its command line may set it; or it reads another file.");
+                            sentences.add(
+                                    Messages.of(told.name()) + " runs with another value of " + Messages.all(names)
+                                            + " than " + f.file()
+                                            + " has. Its command line may set it; or it reads another file.");
                         }
                     });
         }

@@ -1,7 +1,7 @@
 package io.stretchc.application.imported;
 
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.ExpectedDigests;
 import io.stretchc.application.session.LiveTopology;
@@ -10,16 +10,16 @@ import io.stretchc.change.diff.ConfComparison;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.Attendance;
 import io.stretchc.cluster.status.Configurations;
 import io.stretchc.cluster.status.Invariant;
+import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.compile.ConfigCompiler;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.imported.ServerConf;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServer;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import java.util.ArrayList;
@@ -46,15 +46,15 @@ public final class RunningSettings {
             List<ServerConf> running = files.isEmpty()
                     ? ReportedServers.all(seen)
                     : ConfFiles.read(files, topology.topology().backbone().name(), console);
-            var who = new Attendance(topology.topology().backbone(), seen); // tells a server from its stand-in
+            var who = new MembershipView(topology.topology().backbone(), seen); // tells a server from its stand-in
             Set<ServerModel> there =
                     who.answering().stream().flatMap(s -> who.model(s).stream()).collect(Collectors.toSet());
             return new Configurations(
                     ExpectedDigests.of(topology, seen, console, s -> true),
                     differences(topology, there::contains, running, console),
                     !files.isEmpty());
-        } catch (ConfFault e) {
-            throw new Ended(ExitCode.INVALID, e.getMessage());
+        } catch (ConfException e) {
+            throw new CommandExitException(ExitCode.INVALID, e.getMessage());
         }
     }
 
@@ -87,7 +87,7 @@ public final class RunningSettings {
                             Map.of(name, names),
                             false)
                     .unlike(model, server);
-        } catch (ConfFault e) {
+        } catch (ConfException e) {
             return Optional.empty(); // a file of a lab that is gone
         }
     }
@@ -95,7 +95,7 @@ public final class RunningSettings {
     /** The settings in which servers differ from their configurations. What those of a lab report is compared with its files. */
     private static Map<ServerName, List<String>> differences(
             LiveTopology topology, Predicate<ServerModel> servers, List<ServerConf> running, Console console)
-            throws ConfFault {
+            throws ConfException {
         if (topology.lab().isPresent() && running.stream().allMatch(ServerConf::reported)) {
             return inLab(topology.lab().get(), running, console);
         }
@@ -117,9 +117,9 @@ public final class RunningSettings {
      * name of the server that it replaces, so the configuration with fewer differences counts.
      */
     private static Map<ServerName, List<String>> inLab(LabState lab, List<ServerConf> running, Console console)
-            throws ConfFault {
+            throws ConfException {
         var differences = new HashMap<ServerName, List<String>>();
-        for (LabServer server : lab.servers()) {
+        for (LocalServer server : lab.servers()) {
             for (ServerConf told : running) {
                 if (told.name().equals(server.name().text())) {
                     ServerConf file = ConfFiles.read(

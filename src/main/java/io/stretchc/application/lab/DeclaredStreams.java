@@ -8,9 +8,9 @@ import io.stretchc.cluster.observe.JetStreamError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.lab.process.LabFault;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.StreamSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
     private static final Pattern PASSING = Pattern.compile("\\d+/(10005|10008) .*", Pattern.DOTALL);
 
     /** Creates the streams and reports those that it could not create; returns whether all of them exist now. */
-    public boolean create() throws LabFault {
+    public boolean create() throws LocalServerException {
         List<StreamSpec> streams = topology.source().streams();
         if (streams.isEmpty()) {
             return true;
@@ -39,18 +39,18 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
             for (StreamSpec stream : streams) {
                 Optional<String> fault = create(live, stream);
                 if (fault.isPresent()) {
-                    console.say(
-                            "  stream " + Quote.of(stream.name()) + " was not created: " + Quote.sentence(fault.get()));
+                    console.say("  stream " + Messages.of(stream.name()) + " was not created: "
+                            + Messages.sentence(fault.get()));
                     all = false;
                 }
             }
         } catch (QueryFault e) {
-            throw LabFault.unreachable(e.getMessage());
+            throw LocalServerException.unreachable(e.getMessage());
         }
         return all;
     }
 
-    private Optional<String> create(LiveCluster live, StreamSpec stream) throws QueryFault, LabFault {
+    private Optional<String> create(LiveCluster live, StreamSpec stream) throws QueryFault, LocalServerException {
         Optional<ClusterQuery> account = live.account(stream.account().text());
         if (account.isEmpty()) {
             return Optional.of("there is no login to account " + stream.account() + ".");

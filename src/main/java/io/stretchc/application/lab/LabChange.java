@@ -11,17 +11,17 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.lab.binary.Origin;
 import io.stretchc.lab.binary.ServerBinary;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
 import io.stretchc.lab.process.LabPlan;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import java.nio.file.Path;
 import java.util.Comparator;
 
 /** Changes a lab to another topology of its cluster, as `compile` and a copy to the hosts do elsewhere. */
 public record LabChange(Console console, LabState lab) {
     /** Gives the lab the new configurations and servers; what runs goes on until it reloads or restarts. */
-    public void begin(LiveTopology topology, Path file) throws LabFault {
+    public void begin(LiveTopology topology, Path file) throws LocalServerException {
         var compiler = new ConfigCompiler(Resources.templates());
         var plan = new LabPlan(
                 lab.name(),
@@ -39,14 +39,15 @@ public record LabChange(Console console, LabState lab) {
     }
 
     /** Remembers that all servers run the topology. */
-    public void end(LiveTopology topology, Path file) throws LabFault {
+    public void end(LiveTopology topology, Path file) throws LocalServerException {
         try (Lab open = open()) {
             settle(console, open, file.toString(), topology.topology());
         }
     }
 
     /** Remembers the topology that a lab runs, from which `plan converge` tells what changes; standard input is read only once. */
-    public static void settle(Console console, Lab lab, String file, ResolvedTopology topology) throws LabFault {
+    public static void settle(Console console, Lab lab, String file, ResolvedTopology topology)
+            throws LocalServerException {
         String text =
                 file.equals("-") ? null : SourceText.read(file, console.in()).text();
         if (text != null) {
@@ -54,16 +55,16 @@ public record LabChange(Console console, LabState lab) {
         }
     }
 
-    private Lab open() throws LabFault {
+    private Lab open() throws LocalServerException {
         return Lab.open(Labs.of(console.environment()).home(), lab.name(), console.environment());
     }
 
     /** A server keeps its release; a new one gets the oldest that runs. */
     private ServerBinary binary(ServerModel server) {
-        LabServer like = lab.servers().stream()
+        LocalServer like = lab.servers().stream()
                 .filter(s -> s.name().equals(server.name()) && s.role() == server.role())
                 .findFirst()
-                .or(() -> lab.servers().stream().min(Comparator.comparing(LabServer::version)))
+                .or(() -> lab.servers().stream().min(Comparator.comparing(LocalServer::version)))
                 .orElseThrow();
         return new ServerBinary(like.binary(), like.version(), Origin.CACHE);
     }

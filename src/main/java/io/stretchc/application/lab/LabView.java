@@ -5,10 +5,10 @@ import static io.stretchc.platform.json.JsonResult.fields;
 
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.lab.process.Distance;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServer;
 import io.stretchc.lab.process.Processes;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.render.Columns;
 import io.stretchc.render.Screen;
@@ -33,9 +33,9 @@ public final class LabView {
     }
 
     private static String text(LabState lab, Screen screen) {
-        Map<LabServer, ProcessHandle> running = Processes.of(lab.servers());
+        Map<LocalServer, ProcessHandle> running = Processes.of(lab.servers());
         Columns table = screen.table().add("server", "role", "site", "version", "state", "pid", "address");
-        for (LabServer s : shown(lab.servers(), running.keySet())) {
+        for (LocalServer s : shown(lab.servers(), running.keySet())) {
             ProcessHandle process = running.get(s);
             table.add(
                     s.name().text(),
@@ -47,7 +47,7 @@ public final class LabView {
                     s.host() + ":" + s.client());
         }
         Distance distance = lab.distance();
-        return Quote.text(
+        return Messages.text(
                         "lab %s: %s [server runs|servers run], made from %s",
                         lab.name(), running.size(), lab.topology())
                 + "\n"
@@ -62,7 +62,7 @@ public final class LabView {
     }
 
     /** What runs, and servers that do not: neither under their own configuration nor still under that of a replacement. */
-    static List<LabServer> shown(List<LabServer> all, Collection<LabServer> running) {
+    static List<LocalServer> shown(List<LocalServer> all, Collection<LocalServer> running) {
         return all.stream()
                 .filter(s -> running.contains(s)
                         || (s.role() == Role.SERVER
@@ -71,7 +71,7 @@ public final class LabView {
     }
 
     /** Returns the cuts between running servers; servers that are cut from the same others are grouped. */
-    private static List<String> cuts(LabState lab, Collection<LabServer> running) {
+    private static List<String> cuts(LabState lab, Collection<LocalServer> running) {
         var names = new TreeSet<String>();
         running.forEach(s -> names.add(s.label()));
         var others = new TreeMap<String, TreeSet<String>>();
@@ -98,7 +98,7 @@ public final class LabView {
     }
 
     private static Map<String, @Nullable Object> json(LabState lab) {
-        Map<LabServer, ProcessHandle> running = Processes.of(lab.servers());
+        Map<LocalServer, ProcessHandle> running = Processes.of(lab.servers());
         return fields(
                 "name", lab.name(),
                 "topology", lab.topology(),
@@ -107,7 +107,7 @@ public final class LabView {
                 "cuts", lab.cuts());
     }
 
-    private static Map<String, @Nullable Object> json(LabServer s, @Nullable ProcessHandle process) {
+    private static Map<String, @Nullable Object> json(LocalServer s, @Nullable ProcessHandle process) {
         return fields(
                 "name", s.name(),
                 "role", s.role().title(),

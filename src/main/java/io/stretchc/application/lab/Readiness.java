@@ -4,19 +4,19 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.Labs;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.Expected;
-import io.stretchc.cluster.observe.Patience;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.lab.process.Distance;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Processes;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.MetaCondition;
@@ -42,7 +42,7 @@ public final class Readiness {
     private final Console console;
     private final Lab lab;
     private final List<String> connected;
-    private final Patience patience;
+    private final Timeouts patience;
     private final Instant deadline;
     private Instant since;
     private String said = "";
@@ -62,13 +62,13 @@ public final class Readiness {
     }
 
     /** Short waits, since a server that does not answer is asked again. */
-    private static Patience patience(@Nullable Distance distance) {
+    private static Timeouts patience(@Nullable Distance distance) {
         Duration quiet = distance == null ? QUIET : QUIET.plus(distance.roundTrip());
-        return new Patience(quiet, Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(8), 4);
+        return new Timeouts(quiet, Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(8), 4);
     }
 
     /** Waits for the clusters of these servers, as {@link #await(LabState.Cluster, List, boolean)} does for one. */
-    public void await(List<LabServer> started, boolean only) throws LabFault {
+    public void await(List<LocalServer> started, boolean only) throws LocalServerException {
         for (LabState.Cluster cluster : lab.state().clusters()) {
             if (started.stream().anyMatch(s -> s.cluster().equals(cluster.name()))) {
                 await(cluster, started, only);
@@ -83,12 +83,12 @@ public final class Readiness {
      * @param only whether others may be away on purpose; otherwise, those that run already must be ready too
      * @throws LabFault when a server ended, or time is up; the message says what is missing
      */
-    public void await(LabState.Cluster cluster, List<LabServer> started, boolean only) throws LabFault {
+    public void await(LabState.Cluster cluster, List<LocalServer> started, boolean only) throws LocalServerException {
         var needed = new LinkedHashSet<>(started);
         if (!only) {
             needed.addAll(Processes.of(lab.state().servers()).keySet());
         }
-        List<LabServer> servers =
+        List<LocalServer> servers =
                 needed.stream().filter(s -> s.cluster().equals(cluster.name())).toList();
         var restarted = new HashSet<ServerName>();
         while (true) {
@@ -110,7 +110,7 @@ public final class Readiness {
                 }
             }
             if (console.clock().now().isAfter(deadline)) {
-                throw LabFault.unreachable("Cluster " + Quote.of(cluster.name())
+                throw LocalServerException.unreachable("Cluster " + Messages.of(cluster.name())
                         + " did not become ready in time. What did not come true: " + look.wanting
                         + ". The lab keeps running. See `stretchc lab status` and `stretchc lab logs`, or end it with"
                         + " `stretchc lab down`.");
@@ -137,12 +137,12 @@ public final class Readiness {
             String wanting,
             @Nullable ServerName outside) {}
 
-    private Look look(LabState.Cluster cluster, List<LabServer> servers) {
+    private Look look(LabState.Cluster cluster, List<LocalServer> servers) {
         Look look;
         try (var live = LiveCluster.connect(console.clock(), Labs.logins(lab.state(), cluster))) {
             look = look(
                     live.observe(expected(cluster, servers), patience),
-                    servers.stream().map(LabServer::name).toList());
+                    servers.stream().map(LocalServer::name).toList());
         } catch (QueryFault e) {
             look = new Look(null, "a server takes connections", null);
         }
@@ -156,7 +156,7 @@ public final class Readiness {
         return look;
     }
 
-    private static Expected expected(LabState.Cluster cluster, List<LabServer> servers) {
+    private static Expected expected(LabState.Cluster cluster, List<LocalServer> servers) {
         var sites = new TreeMap<ServerName, SiteName>();
         servers.forEach(s -> sites.put(s.name(), s.site() == null ? new SiteName(cluster.name()) : s.site()));
         return new Expected(null, sites);
@@ -171,7 +171,7 @@ public final class Readiness {
                 .filter(c -> seen.servers().stream().noneMatch(s -> s.cluster().equals(c)))
                 .toList();
         if (!apart.isEmpty() && seen.cluster().equals(lab.state().backbone().name())) {
-            return new Look(seen, "the gateway to the cluster " + Quote.all(apart) + " is open", null);
+            return new Look(seen, "the gateway to the cluster " + Messages.all(apart) + " is open", null);
         }
         if (!new MetaCondition.MetaLed().holds(seen)) {
             return new Look(seen, new MetaCondition.MetaLed().sentence(), null);
@@ -195,7 +195,7 @@ public final class Readiness {
             if (stream.members().stream().noneMatch(m -> m.on(names))) {
                 continue;
             }
-            String title = "the stream " + Quote.of(stream.account() + "/" + stream.name());
+            String title = "the stream " + Messages.of(stream.account() + "/" + stream.name());
             long alive = stream.members().stream()
                     .filter(m -> m.name() != null && seen.server(m.name()).isPresent())
                     .count();
@@ -210,34 +210,34 @@ public final class Readiness {
                     .map(Member::label)
                     .toList();
             if (!behind.isEmpty()) {
-                return title + " is current on " + Quote.all(behind);
+                return title + " is current on " + Messages.all(behind);
             }
         }
         return "";
     }
 
-    private void stillRunning(List<LabServer> servers) throws LabFault {
+    private void stillRunning(List<LocalServer> servers) throws LocalServerException {
         var running = Processes.of(servers).keySet();
-        for (LabServer server : servers) {
+        for (LocalServer server : servers) {
             if (!running.contains(server)) {
                 var log = new StringBuilder();
-                Lab.log(server, 5).forEach(l -> log.append("\n  ").append(Quote.sentence(l)));
-                throw LabFault.unreachable(
-                        "Server " + Quote.of(server.name()) + " ended. The last lines of its log:" + log);
+                Lab.log(server, 5).forEach(l -> log.append("\n  ").append(Messages.sentence(l)));
+                throw LocalServerException.unreachable(
+                        "Server " + Messages.of(server.name()) + " ended. The last lines of its log:" + log);
             }
         }
     }
 
     /** Checks that the meta group still counts the servers that ran before. It does not admit those that a plan removed. */
-    private void notRemoved(ClusterSnapshot seen, List<LabServer> servers) throws LabFault {
+    private void notRemoved(ClusterSnapshot seen, List<LocalServer> servers) throws LocalServerException {
         List<ServerName> removed = servers.stream()
                 .filter(lab::ranBefore)
-                .map(LabServer::name)
+                .map(LocalServer::name)
                 .filter(n -> !seen.meta().counts(n))
                 .toList();
         if (!removed.isEmpty()) {
             boolean one = removed.size() == 1;
-            throw LabFault.unreachable(Quote.all(removed) + (one ? " runs, but was" : " run, but were")
+            throw LocalServerException.unreachable(Messages.all(removed) + (one ? " runs, but was" : " run, but were")
                     + " removed from the meta group, probably by a recovery."
                     + " `stretchc status` says how to bring " + (one ? "it" : "them") + " back.");
         }
@@ -247,11 +247,11 @@ public final class Readiness {
      * Restarts a server. On a busy machine, a server of release 2.10.27 can start without learning the subject on which
      * the meta leader takes its answers. It becomes a current member only after another start.
      */
-    private void restart(List<LabServer> servers, ServerName outside) throws LabFault {
-        console.say("  restarting " + Quote.of(outside)
+    private void restart(List<LocalServer> servers, ServerName outside) throws LocalServerException {
+        console.say("  restarting " + Messages.of(outside)
                 + ": it runs, but has not become a current member of the meta group. This can"
                 + " happen when the machine is busy.");
-        List<LabServer> one =
+        List<LocalServer> one =
                 servers.stream().filter(s -> s.name().equals(outside)).toList();
         Processes.end(one.get(0));
         lab.start(one);

@@ -13,7 +13,7 @@ public final class Comparisons {
         return new TopologyComparison(
                 new ConfigCompiler(Resources.templates()),
                 Resources.reloads(),
-                ForeseenNights::survival,
+                RecoveryPreviews::survival,
                 console.environment()::get);
     }
 }

@@ -2,10 +2,10 @@ package io.stretchc.application.plan;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.backups.manifest.BackupManifest;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.backups.store.BackupSearch;
 import io.stretchc.backups.store.StoredBackup;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.steps.Backup;
@@ -26,7 +26,7 @@ import java.util.stream.StreamSupport;
  */
 record PlanBackups(String directory, Console console, List<String> unused) {
     /** The same input with the backups that were found. */
-    PlanInput into(PlanInput input) throws BackupFault {
+    PlanInput into(PlanInput input) throws BackupException {
         var lost = new TreeMap<StreamId, List<BackupSearch.Found>>();
         for (BackupSearch.Found f : BackupSearch.below(directory)) {
             String account = account(f, input);
@@ -35,7 +35,7 @@ record PlanBackups(String directory, Console console, List<String> unused) {
             } else if (account.isEmpty()) {
                 unused(
                         "The backup in "
-                                + Quote.of(f.backup().directory())
+                                + Messages.of(f.backup().directory())
                                 + " does not say which account it belongs to; put it into a directory with the name of the account.");
             } else if (input.snapshot().stream(account, f.stream())
                     .filter(s -> !s.now().copies().isEmpty())
@@ -92,10 +92,10 @@ record PlanBackups(String directory, Console console, List<String> unused) {
                     whole.file().replicas(),
                     counts.messages(),
                     counts.lastSequence()));
-        } catch (BackupFault e) {
+        } catch (BackupException e) {
             unused(e.getMessage());
         } catch (java.io.IOException e) {
-            unused("The backup in " + Quote.of(f.backup().directory()) + " cannot be read.");
+            unused("The backup in " + Messages.of(f.backup().directory()) + " cannot be read.");
         }
         return Optional.empty();
     }

@@ -1,8 +1,8 @@
 package io.stretchc.application.plan;
 
 import io.stretchc.application.apply.JournalFile;
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
@@ -10,17 +10,17 @@ import io.stretchc.application.session.LostServers;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.application.session.SnapshotFile;
-import io.stretchc.backups.store.BackupFault;
+import io.stretchc.backups.store.BackupException;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.LostTogether;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.plan.Plan;
@@ -82,14 +82,17 @@ public final class PlanMaking {
      * @param answers what no look can show
      */
     public ExitCode due(
-            Convergence change, DueChoice.Answers answers, @Nullable Technique technique, @Nullable String backups) {
+            ConfigChangePlanner change,
+            RecommendationPresenter.Answers answers,
+            @Nullable Technique technique,
+            @Nullable String backups) {
         String file = Objects.requireNonNullElse(options.output(), KEPT);
         try {
             if (options.snapshot() == null
-                    && answers.equals(DueChoice.Answers.NONE)
+                    && answers.equals(RecommendationPresenter.Answers.NONE)
                     && JournalFile.begun(file)
                     && !changed(file)) {
-                console.say("refused: The plan " + Quote.of(file) + " was begun, and is not at its end.\n"
+                console.say("refused: The plan " + Messages.of(file) + " was begun, and is not at its end.\n"
                         + "  To continue it:\n      stretchc apply " + ShownWord.of(file)
                         + options.connection().typed()
                         + "\n  To plan anew from what is there now:\n      stretchc plan " + typed()
@@ -99,7 +102,7 @@ public final class PlanMaking {
         } catch (IOException | InvalidPathException e) {
             // a file that cannot be read is no plan that was begun
         }
-        return make(new DueChoice(console, proof, change, answers, typed()), technique, backups);
+        return make(new RecommendationPresenter(console, proof, change, answers, typed()), technique, backups);
     }
 
     /** The purpose of relieving servers, which are named or in named sites, before they are stopped. */
@@ -108,12 +111,12 @@ public final class PlanMaking {
             ClusterModel cluster =
                     topology.adopting(input.snapshot()).topology().backbone();
             var servers = new ArrayList<ServerName>();
-            for (String name : LostTogether.parts(LostTogether.named(names))) {
+            for (String name : FailureScope.parts(FailureScope.named(names))) {
                 List<ServerName> here = cluster.named(name);
                 if (here.isEmpty()) {
                     return new PlanResult.Refused(List.of(new Refusal(
                             Refusal.Reason.UNKNOWN_SERVER,
-                            "The topology has no server or site " + Quote.of(name) + ".",
+                            "The topology has no server or site " + Messages.of(name) + ".",
                             "Name servers or sites, joined by commas.")));
                 }
                 servers.addAll(here);
@@ -149,7 +152,7 @@ public final class PlanMaking {
         ExitCode code = made(purpose, technique, backups);
         String file = options.output();
         if (!written && file != null && !file.equals("-") && new File(file).exists()) {
-            console.say("The file " + Quote.of(file) + " was not written: it still holds the plan of before.");
+            console.say("The file " + Messages.of(file) + " was not written: it still holds the plan of before.");
         }
         return code;
     }
@@ -179,16 +182,16 @@ public final class PlanMaking {
             }
             return say(
                     topology,
-                    (purpose instanceof DueChoice && result instanceof PlanResult.NothingToDo)
-                                    || (purpose instanceof Convergence change
+                    (purpose instanceof RecommendationPresenter && result instanceof PlanResult.NothingToDo)
+                                    || (purpose instanceof ConfigChangePlanner change
                                             && change.targets().isEmpty())
                             ? release(result, topology, input)
                             : result,
                     input);
-        } catch (QueryFault | LoginFault | BackupFault e) {
+        } catch (QueryFault | CredentialsException | BackupException e) {
             return console.end(ExitCode.of(e), e.getMessage());
         } catch (IOException e) {
-            throw Ended.unwritten(options.output(), e);
+            throw CommandExitException.unwritten(options.output(), e);
         }
     }
 
@@ -218,7 +221,7 @@ public final class PlanMaking {
 
     private PlanInput input(
             LiveTopology topology, @Nullable Technique technique, @Nullable Future<SnapshotCodec.Reading.Good> reading)
-            throws QueryFault, LoginFault {
+            throws QueryFault, CredentialsException {
         Plan.Source source = new Plan.Source(name(options.file()), topology.hash());
         if (reading != null) {
             SnapshotCodec.Reading.Good read = Threads.result(reading);
@@ -276,7 +279,7 @@ public final class PlanMaking {
             console.say(RequiredCredentials.of(plan, topology.topology().backbone()));
         }
         if (file != null) {
-            console.say("Read it with: stretchc show " + Quote.plain(String.valueOf(options.output())));
+            console.say("Read it with: stretchc show " + Messages.plain(String.valueOf(options.output())));
             boolean found = PlanFile.topologies(plan, file.toString()).stream().anyMatch(Files::isRegularFile);
             if (!found && !options.file().equals("-")) {
                 console.say("To apply it, add the topology: `--topology " + ShownWord.of(options.file()) + "`.");

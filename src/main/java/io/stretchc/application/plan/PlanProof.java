@@ -2,7 +2,7 @@ package io.stretchc.application.plan;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -52,8 +52,8 @@ final class PlanProof {
         return new PlanResult.Refused(proof.violations().stream()
                 .map(v -> new Refusal(
                         Refusal.Reason.UNPROVED,
-                        "The plan to " + Quote.of(plan.scenario().title()) + " could not be carried out to its end: "
-                                + Quote.sentence(v.sentence()) + ".",
+                        "The plan to " + Messages.of(plan.scenario().title()) + " could not be carried out to its end: "
+                                + Messages.sentence(v.sentence()) + ".",
                         "First fix what this names, then plan again."))
                 .limit(1)
                 .toList());
@@ -92,7 +92,7 @@ final class PlanProof {
         console.say("stretchc: this is a bug in stretchc, not in your input. It made a plan that violates a law,"
                 + " a rule that no plan may break, so the plan is not shown.");
         for (Violation v : proof.violations()) {
-            console.say("  " + v.law() + ", " + where(plan, v) + ": " + Quote.sentence(v.sentence()));
+            console.say("  " + v.law() + ", " + where(plan, v) + ": " + Messages.sentence(v.sentence()));
         }
         console.say(
                 "Please report this, with the topology and the snapshot that `stretchc observe -o FILE`" + " writes.");
@@ -102,7 +102,7 @@ final class PlanProof {
     private void noWay(Plan plan, List<Violation> violations) {
         console.say("refused: In the present state of the cluster, this plan could not be carried out to its end:");
         violations.stream()
-                .map(v -> "  " + where(plan, v) + ": " + Quote.sentence(v.sentence()))
+                .map(v -> "  " + where(plan, v) + ": " + Messages.sentence(v.sentence()))
                 .distinct()
                 .limit(5)
                 .forEach(console::say);
@@ -112,7 +112,7 @@ final class PlanProof {
 
     private static String where(Plan plan, Violation v) {
         return v.step() < plan.steps().size()
-                ? "step " + Quote.of(plan.steps().get(v.step()).id().text())
+                ? "step " + Messages.of(plan.steps().get(v.step()).id().text())
                 : "the end";
     }
 }

@@ -10,12 +10,12 @@ import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.Generations;
 import io.stretchc.cluster.status.Invariant;
+import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.imported.ServerConf;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import java.time.Instant;
@@ -152,7 +152,7 @@ final class ServerBaseline {
                         console, revision, target.backbone().version())
                 .checked();
         return Optional.ofNullable(checked.failed() ? null : checked.topology())
-                .map(topology -> Generations.of(topology, seen).topology())
+                .map(topology -> ReplacementResolver.of(topology, seen).topology())
                 .map(topology -> new Candidate(
                         LiveMatch.of(comparison, seen, topology),
                         comparison.servers(topology, target).stream()
@@ -204,11 +204,11 @@ final class ServerBaseline {
     }
 
     private void report(String from) {
-        onEarlierRevision.forEach((revision, servers) -> console.say(Quote.text("""
+        onEarlierRevision.forEach((revision, servers) -> console.say(Messages.text("""
                 %s last loaded [its|their] configuration before `%s` was committed. The plan starts from `%s`
                 there.""", servers, from, revision)));
         if (!contradicting.isEmpty()) {
-            console.say(Quote.text("""
+            console.say(Messages.text("""
                     %s [does|do] not run `%s`. The plan starts from the configuration that is running
                     there.""", contradicting, from));
         }
@@ -228,7 +228,7 @@ final class ServerBaseline {
                 ? "Their digest could not be compared: that needs every variable and included file of the configuration."
                 : "nats-server reports a digest of its configuration only from 2.11 on.";
         return Optional.of(
-                Quote.text("""
+                Messages.text("""
                 Not checked on %s: users, permissions, secrets and other settings that a server does not report.
                 %s""", servers.stream().map(ServerState::name).toList(), cause));
     }

@@ -43,7 +43,7 @@ final class DrillApply {
     /** What a drill does to a run of {@code apply}. */
     interface Watch {
         /** Watches a run until it ends by itself or is killed; returns whether it was killed. */
-        boolean kills(Process process, DrillApply apply) throws DrillFault;
+        boolean kills(Process process, DrillApply apply) throws DrillException;
     }
 
     /** Watches nothing. */
@@ -56,7 +56,7 @@ final class DrillApply {
     }
 
     /** Carries out a plan that was just written, as somebody who read it and knows what was lost. */
-    DrillApply(DrillNight night, Path file, Watch watch) throws DrillFault {
+    DrillApply(DrillSession night, Path file, Watch watch) throws DrillException {
         PlanCodec.Reading.Good made = read(file);
         this.shell = night.shell();
         this.file = file;
@@ -74,15 +74,15 @@ final class DrillApply {
         }
     }
 
-    private static PlanCodec.Reading.Good read(Path plan) throws DrillFault {
+    private static PlanCodec.Reading.Good read(Path plan) throws DrillException {
         try (InputStream in = Files.newInputStream(plan)) {
             if (new PlanCodec().read(in, PLAN_LIMIT) instanceof PlanCodec.Reading.Good good) {
                 return good;
             }
         } catch (IOException e) {
-            throw new DrillFault("The plan was just written, but cannot be read.");
+            throw new DrillException("The plan was just written, but cannot be read.");
         }
-        throw new DrillFault("The file that was just written is not a plan, or there was nothing to do.");
+        throw new DrillException("The file that was just written is not a plan, or there was nothing to do.");
     }
 
     /** How often it was started, not counting kills. */
@@ -96,7 +96,7 @@ final class DrillApply {
      * @param most how often it may run
      * @param again whether a refusal is acceptable because the plan can be made again
      */
-    DrillShell.Said run(int most, boolean again) throws DrillFault {
+    DrillShell.Said run(int most, boolean again) throws DrillException {
         while (true) {
             DrillShell.Said said = run(again);
             runs++;
@@ -107,7 +107,7 @@ final class DrillApply {
         }
     }
 
-    private DrillShell.Said run(boolean again) throws DrillFault {
+    private DrillShell.Said run(boolean again) throws DrillException {
         shell.say("$ " + DrillShell.typed(words));
         long begin = System.nanoTime();
         while (true) {
@@ -173,7 +173,7 @@ final class DrillApply {
     }
 
     /** Kills the process at the first call or result at which it was not killed before; returns whether it did. */
-    private boolean killAtNext(Process process, Set<Object> seen) throws DrillFault {
+    private boolean killAtNext(Process process, Set<Object> seen) throws DrillException {
         while (process.isAlive()) {
             if (!seen.containsAll(moments())) {
                 kill(process);
@@ -192,7 +192,7 @@ final class DrillApply {
                 .toList();
     }
 
-    static void kill(Process process) throws DrillFault {
+    static void kill(Process process) throws DrillException {
         process.destroyForcibly();
         DrillShell.ended(process, "apply", LONGEST_MINUTES);
     }

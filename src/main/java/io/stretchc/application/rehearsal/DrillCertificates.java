@@ -28,7 +28,7 @@ record DrillCertificates(Path directory) {
             + " -dname CN=127.0.0.1 -ext san=ip:127.0.0.1 -storetype PKCS12 -storepass " + PASSWORD + " -keystore";
 
     /** Makes these certificates, and a file that contains all of them. */
-    void make(String... names) throws DrillFault {
+    void make(String... names) throws DrillException {
         try {
             Files.createDirectories(directory, OwnerOnly.directory());
             var all = new StringBuilder();
@@ -38,7 +38,7 @@ record DrillCertificates(Path directory) {
             }
             Files.writeString(all(), all);
         } catch (IOException | GeneralSecurityException e) {
-            throw new DrillFault("The certificates of the drill cannot be made: " + e.getMessage() + ".");
+            throw new DrillException("The certificates of the drill cannot be made: " + e.getMessage() + ".");
         }
     }
 
@@ -55,7 +55,7 @@ record DrillCertificates(Path directory) {
         return directory.resolve("all.crt");
     }
 
-    private void makeOne(String name) throws IOException, GeneralSecurityException, DrillFault {
+    private void makeOne(String name) throws IOException, GeneralSecurityException, DrillException {
         Path store = directory.resolve(name + ".p12");
         Files.deleteIfExists(store); // of a drill that was killed
         var line = new ArrayList<>(List.of(
@@ -64,7 +64,7 @@ record DrillCertificates(Path directory) {
         line.add(store.toString());
         ProcessResult result = ProcessRunner.run(LIMIT, line.toArray(String[]::new));
         if (!result.ok()) {
-            throw new DrillFault("The certificates of the drill cannot be made. keytool says: " + result.reason());
+            throw new DrillException("The certificates of the drill cannot be made. keytool says: " + result.reason());
         }
         KeyStore keys = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(store)) {

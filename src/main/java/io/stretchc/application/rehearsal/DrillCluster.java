@@ -3,8 +3,8 @@ package io.stretchc.application.rehearsal;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.Expected;
-import io.stretchc.cluster.observe.Patience;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -19,9 +19,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What a drill asks of the cluster itself, as a person would by hand, until the cluster shows it. */
-record DrillCluster(DrillNight night, Logins logins) {
+record DrillCluster(DrillSession night, Logins logins) {
     /** Short waits, since servers on loopback answer at once. */
-    private static final Patience LOCAL = new Patience(
+    private static final Timeouts LOCAL = new Timeouts(
             Duration.ofMillis(250), Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(5), 4);
 
     private static final Duration ANSWER = Duration.ofSeconds(3);
@@ -50,7 +50,7 @@ record DrillCluster(DrillNight night, Logins logins) {
      * Moves all leaders that have a healthy replica in the site into the site; returns which are still elsewhere. From 2.11
      * on, a leader can be told which server is to take over; up to 2.10, it steps down until the right server leads.
      */
-    String gather() throws DrillFault {
+    String gather() throws DrillException {
         return DrillShell.missing(ELECTIONS_SECONDS, ELECTION_MILLIS, () -> {
             ClusterSnapshot seen = look();
             if (!here(seen.meta().now().leader())) {
@@ -97,7 +97,7 @@ record DrillCluster(DrillNight night, Logins logins) {
     }
 
     /** Waits until no server of the site answers, and no answering server names one of them as meta leader. */
-    void awaitLoss() throws DrillFault {
+    void awaitLoss() throws DrillException {
         DrillShell.await(() -> {
             ClusterSnapshot seen = look();
             boolean gone = night.stage().servers().stream()
@@ -107,7 +107,7 @@ record DrillCluster(DrillNight night, Logins logins) {
     }
 
     /** Removes a server from the meta group. */
-    void remove(ServerName server) throws DrillFault {
+    void remove(ServerName server) throws DrillException {
         DrillShell.await(() -> {
             ClusterSnapshot seen = look();
             if (seen.meta().now().leader() != null && !seen.meta().counts(server.peerId())) {
@@ -119,7 +119,7 @@ record DrillCluster(DrillNight night, Logins logins) {
     }
 
     /** Waits until the meta leader lists a server as current. */
-    void joined(ServerName server) throws DrillFault {
+    void joined(ServerName server) throws DrillException {
         DrillShell.await(() -> look().meta().members().stream().anyMatch(m -> server.equals(m.name()) && m.keepsUp())
                 ? ""
                 : server + " is not a current member of the meta group");
@@ -128,7 +128,7 @@ record DrillCluster(DrillNight night, Logins logins) {
     /**
      * Waits until every stream has a leader and all its members except this one are current: as long as a member still fetches its copy, no server can be spared.
      */
-    void settled(ServerName away) throws DrillFault {
+    void settled(ServerName away) throws DrillException {
         DrillShell.await(() -> look().streams().stream()
                         .allMatch(s -> s.now().leader() != null
                                 && s.members().stream().allMatch(m -> m.peer().equals(away.peerId()) || m.keepsUp()))
@@ -137,7 +137,7 @@ record DrillCluster(DrillNight night, Logins logins) {
     }
 
     /** Removes a server from every stream of which it is a member, so that the other server takes its place. */
-    void handOver(ServerName from, ServerName to) throws DrillFault {
+    void handOver(ServerName from, ServerName to) throws DrillException {
         DrillShell.await(() -> {
             ClusterSnapshot seen = look();
             for (StreamState stream : seen.streams()) {

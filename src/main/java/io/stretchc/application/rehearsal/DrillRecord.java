@@ -157,7 +157,7 @@ final class DrillRecord {
     }
 
     /** Reports a drill that is over. */
-    DrillReport report(DrillNight night, String scenario, String about) {
+    DrillReport report(DrillSession night, String scenario, String about) {
         Optional<ClientView> load = night.load();
         Instant zero = load.map(ClientView::started).orElse(Instant.EPOCH);
         List<Mark> marks = load.isEmpty()

@@ -1,16 +1,16 @@
 package io.stretchc.application.rehearsal;
 
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Ended;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.system.OnExit;
-import io.stretchc.rehearsal.night.Night;
+import io.stretchc.rehearsal.night.RandomDrill;
 import io.stretchc.rehearsal.report.DrillReport;
 import io.stretchc.release.KnownReleases;
 import io.stretchc.render.DrillJunit;
@@ -52,10 +52,10 @@ public record DrillRun(
         ResolvedTopology topology = TopologyLoader.read(console, file, asked);
         var reports = new ArrayList<DrillReport>();
         for (long seed = first; seed < first + count; seed++) {
-            Night night = Night.of(topology, seed);
+            RandomDrill night = RandomDrill.of(topology, seed);
             DrillRequest chosen = options.losing(night.lost().text(), night.rate());
             reports.add(new DrillRun(console, program, chosen, file, asked)
-                    .run("night " + seed, NightScript.of(night), directory.resolve("night-" + seed)));
+                    .run("night " + seed, RandomDrillScript.of(night), directory.resolve("night-" + seed)));
         }
         return reports;
     }
@@ -65,7 +65,7 @@ public record DrillRun(
         ResolvedTopology topology = TopologyLoader.read(console, file, asked);
         ServerVersion version = topology.backbone().version();
         if (version == null) {
-            throw new Ended(
+            throw new CommandExitException(
                     ExitCode.INVALID, "the topology does not declare a nats-server version; give --server-version.");
         }
         if (options.to() != null) {
@@ -74,13 +74,13 @@ public record DrillRun(
             if (declared != null && !declared.equals(version)) {
                 shell.say("all servers stay on nats-server " + version
                         + ": this drill does not change the release, although "
-                        + Quote.of(options.to()) + " declares " + declared + ". An upgrade, to "
+                        + Messages.of(options.to()) + " declares " + declared + ". An upgrade, to "
                         + KnownReleases.newest() + ", is another drill: stretchc drill " + ShownWord.of(file)
                         + " --scenario upgrade");
             }
         }
         DrillStage stage = DrillStage.of(topology, options.lost())
-                .orElseThrow(() -> new Ended(
+                .orElseThrow(() -> new CommandExitException(
                         ExitCode.INVALID,
                         "the topology has no site " + (options.lost() == null ? "" : options.lost() + " ")
                                 + "that can be lost while another one stays; name a site with --lost."));
@@ -92,11 +92,11 @@ public record DrillRun(
             String lab = "drill-" + topology.backbone().name() + "-" + version;
             var declared = new DrillTopology(console, file, place);
             return run(
-                    new DrillNight(console, options, declared, topology, stage, place, lab, shell, new DrillRecord()),
+                    new DrillSession(console, options, declared, topology, stage, place, lab, shell, new DrillRecord()),
                     scenario,
                     script);
         } catch (IOException e) {
-            throw Ended.unwritten(out, e);
+            throw CommandExitException.unwritten(out, e);
         }
     }
 
@@ -111,7 +111,7 @@ public record DrillRun(
         }
     }
 
-    private DrillReport run(DrillNight night, String scenario, DrillScript script) throws IOException {
+    private DrillReport run(DrillSession night, String scenario, DrillScript script) throws IOException {
         DrillShell shell = night.shell();
         List<String> down = List.of("lab", "down", "--lab", night.lab());
         var interrupted = new AtomicBoolean();
@@ -125,7 +125,7 @@ public record DrillRun(
                 });
         try {
             night.hold(script);
-        } catch (DrillFault e) {
+        } catch (DrillException e) {
             night.record().fault(e.getMessage(), e.broken);
             shell.say("stopped: " + e.getMessage());
         } finally {

@@ -17,14 +17,14 @@ interface DrillScript {
     }
 
     /** Changes the topology before the lab starts, if the drill needs that. */
-    default void prepare(DrillNight night) throws DrillFault {
+    default void prepare(DrillSession night) throws DrillException {
         if (draft() != null) {
             night.change(draft());
         }
     }
 
     /** Creates the streams that the drill needs besides those of the load; returns the names of those to load. */
-    default List<String> streams(DrillStreams all) throws DrillFault {
+    default List<String> streams(DrillStreams all) throws DrillException {
         return all.create(false);
     }
 
@@ -33,8 +33,8 @@ interface DrillScript {
         return "r3,kv,wq";
     }
 
-    void play(DrillNight night) throws DrillFault;
+    void play(DrillSession night) throws DrillException;
 
     /** Checks what only shows when nothing is sent any more. */
-    default void loadEnded(DrillNight night) throws DrillFault {}
+    default void loadEnded(DrillSession night) throws DrillException {}
 }

@@ -60,15 +60,15 @@ final class DrillShell {
         }
 
         /** The fault of a command that did not do what it should. */
-        DrillFault fault(boolean broken) {
-            return new DrillFault("`" + typed(words) + "` ended with exit code " + exit + ": " + last(), broken);
+        DrillException fault(boolean broken) {
+            return new DrillException("`" + typed(words) + "` ended with exit code " + exit + ": " + last(), broken);
         }
     }
 
     /** Something that a drill waits for. */
     interface Check {
         /** Says what is still missing; empty when nothing is. */
-        String missing() throws DrillFault, QueryFault;
+        String missing() throws DrillException, QueryFault;
     }
 
     List<Stage> stages() {
@@ -95,7 +95,7 @@ final class DrillShell {
     }
 
     /** Runs a command in this process; an exit code other than 0 ends the drill. */
-    void must(String name, List<String> words) throws DrillFault {
+    void must(String name, List<String> words) throws DrillException {
         Said said = run(name, List.of(0), words);
         if (said.exit() != 0) {
             throw said.fault(false);
@@ -134,7 +134,7 @@ final class DrillShell {
      *
      * @param before another program by way of which it starts, and its words; empty without one
      */
-    Process start(Path log, List<String> before, List<String> words) throws DrillFault {
+    Process start(Path log, List<String> before, List<String> words) throws DrillException {
         var line = new ArrayList<>(before);
         line.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
         line.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
@@ -151,7 +151,7 @@ final class DrillShell {
             children.add(process);
             return process;
         } catch (IOException e) {
-            throw new DrillFault("No further Java process can be started for `" + typed(words) + "`.");
+            throw new DrillException("No further Java process can be started for `" + typed(words) + "`.");
         }
     }
 
@@ -165,15 +165,15 @@ final class DrillShell {
     }
 
     /** Repeats a check until nothing is missing; after some minutes, that ends the drill. */
-    static void await(Check check) throws DrillFault {
+    static void await(Check check) throws DrillException {
         String missing = missing(PATIENCE_SECONDS, BETWEEN_MILLIS, check);
         if (!missing.isEmpty()) {
-            throw new DrillFault("The drill waited " + PATIENCE_SECONDS + " s in vain: " + missing + ".");
+            throw new DrillException("The drill waited " + PATIENCE_SECONDS + " s in vain: " + missing + ".");
         }
     }
 
     /** Repeats a check until nothing is missing or the time is over; returns what is missing then. */
-    static String missing(int seconds, long between, Check check) throws DrillFault {
+    static String missing(int seconds, long between, Check check) throws DrillException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (true) {
             String missing;
@@ -189,7 +189,7 @@ final class DrillShell {
         }
     }
 
-    static void pause(long millis) throws DrillFault {
+    static void pause(long millis) throws DrillException {
         try {
             Thread.sleep(millis);
         } catch (InterruptedException e) {
@@ -198,7 +198,7 @@ final class DrillShell {
     }
 
     /** Waits until a process ends by itself; one that takes too long is killed. */
-    static int ended(Process process, String name, long minutes) throws DrillFault {
+    static int ended(Process process, String name, long minutes) throws DrillException {
         try {
             if (process.waitFor(minutes, TimeUnit.MINUTES)) {
                 return process.exitValue();
@@ -207,11 +207,11 @@ final class DrillShell {
             throw interrupted();
         }
         process.destroyForcibly();
-        throw new DrillFault("`" + name + "` did not end within " + minutes + " minutes.");
+        throw new DrillException("`" + name + "` did not end within " + minutes + " minutes.");
     }
 
-    private static DrillFault interrupted() {
+    private static DrillException interrupted() {
         Thread.currentThread().interrupt();
-        return new DrillFault("The drill was interrupted.");
+        return new DrillException("The drill was interrupted.");
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.application.rehearsal;
 
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Placement;
@@ -28,7 +28,7 @@ record DrillStage(
      * @param asked the site, or the sites and servers that are lost together, joined by commas
      */
     static Optional<DrillStage> of(ResolvedTopology declared, @Nullable String asked) {
-        ResolvedTopology topology = asked == null ? declared : LostTogether.in(declared, new SiteName(asked));
+        ResolvedTopology topology = asked == null ? declared : FailureScope.in(declared, new SiteName(asked));
         List<Site> sites = topology.source().sites();
         Optional<Site> lost = sites.stream()
                 .filter(s ->

@@ -3,7 +3,7 @@ package io.stretchc.application.rehearsal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.SourceText;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.syntax.SourceNode;
 import io.stretchc.language.syntax.YamlReader;
 import io.stretchc.rehearsal.codec.TopologyDraft;
@@ -45,7 +45,7 @@ final class DrillTopology {
     }
 
     /** Edits the topology, and uses the result from now on; returns whether anything has changed. */
-    boolean edit(Consumer<TopologyDraft> change) throws DrillFault {
+    boolean edit(Consumer<TopologyDraft> change) throws DrillException {
         var draft = new TopologyDraft(declared());
         change.accept(draft);
         if (!draft.changed()) {
@@ -56,14 +56,14 @@ final class DrillTopology {
         try {
             Files.writeString(changed, draft.toString());
         } catch (IOException e) {
-            throw new DrillFault("The changed topology cannot be written to " + Quote.of(changed) + ".");
+            throw new DrillException("The changed topology cannot be written to " + Messages.of(changed) + ".");
         }
         file = changed.toString();
         return true;
     }
 
     /** The same as somebody does who checks the result, and goes on without it if {@code validate} finds an error. */
-    boolean editChecked(Consumer<TopologyDraft> change, DrillShell shell) throws DrillFault {
+    boolean editChecked(Consumer<TopologyDraft> change, DrillShell shell) throws DrillException {
         String before = file;
         if (!edit(change)) {
             return false;

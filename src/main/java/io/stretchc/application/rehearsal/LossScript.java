@@ -27,7 +27,7 @@ record LossScript(
     }
 
     @Override
-    public List<String> streams(DrillStreams all) throws DrillFault {
+    public List<String> streams(DrillStreams all) throws DrillException {
         List<String> names = new ArrayList<>(all.create(saved));
         if (draft == TopologyChange.FIVE_REPLICAS) {
             names.add(TopologyDraft.FIVE);
@@ -36,7 +36,7 @@ record LossScript(
     }
 
     @Override
-    public void play(DrillNight night) throws DrillFault {
+    public void play(DrillSession night) throws DrillException {
         String site = night.stage().lost().text();
         night.gather();
         night.warmUp();
@@ -52,7 +52,7 @@ record LossScript(
             byHand(night, site);
             return;
         }
-        DrillShell.pause(DrillNight.AFTER_MILLIS);
+        DrillShell.pause(DrillSession.AFTER_MILLIS);
         var words = new ArrayList<>(wayBack);
         words.addAll(List.of("--site", site));
         boolean renewed = night.stage().servers().stream()
@@ -65,9 +65,9 @@ record LossScript(
     }
 
     /** Starts the site with its data, which is all that can be done when an absence cannot be bridged. */
-    static void byHand(DrillNight night, String site) throws DrillFault {
+    static void byHand(DrillSession night, String site) throws DrillException {
         night.shell().say("nats-server " + night.version() + " cannot bridge an absence: the site is started by hand");
-        DrillShell.pause(DrillNight.AFTER_MILLIS);
+        DrillShell.pause(DrillSession.AFTER_MILLIS);
         night.lab("site back by hand", "start", site);
         night.mark(Mark.Kind.STARTED);
     }

@@ -17,17 +17,17 @@ record RollbackScript() implements DrillScript {
     }
 
     @Override
-    public void prepare(DrillNight night) throws DrillFault {
+    public void prepare(DrillSession night) throws DrillException {
         older(night.version());
     }
 
     @Override
-    public List<String> streams(DrillStreams all) throws DrillFault {
+    public List<String> streams(DrillStreams all) throws DrillException {
         return all.create(true, batched(all.night().version()) ? "allow_batched" : "allow_atomic");
     }
 
     @Override
-    public void play(DrillNight night) throws DrillFault {
+    public void play(DrillSession night) throws DrillException {
         night.begin(Mark.Kind.CHANGED);
         restarted(night, older(night.version()), "--no-wait"); // it never becomes whole
         night.awaitBroken(b -> b.contains("IV212"));
@@ -37,9 +37,9 @@ record RollbackScript() implements DrillScript {
         night.home();
     }
 
-    private static ServerVersion older(ServerVersion version) throws DrillFault {
+    private static ServerVersion older(ServerVersion version) throws DrillException {
         return KnownReleases.newestWithout(batched(version) ? ServerFact.API_LEVEL_4 : ServerFact.API_LEVEL_2, version)
-                .orElseThrow(() -> new DrillFault("Every release that may run beside nats-server " + version
+                .orElseThrow(() -> new DrillException("Every release that may run beside nats-server " + version
                         + " serves all of its streams. Rehearse it with `--server-version 2.12.15`."));
     }
 
@@ -47,7 +47,7 @@ record RollbackScript() implements DrillScript {
         return ServerFact.API_LEVEL_4.isTrueFor(version);
     }
 
-    private static void restarted(DrillNight night, ServerVersion version, String wait) throws DrillFault {
+    private static void restarted(DrillSession night, ServerVersion version, String wait) throws DrillException {
         String site = night.stage().lost().text();
         night.lab("stop", "stop", site);
         night.lab(version.toString(), "start", site, "--server-version", version.toString(), wait);

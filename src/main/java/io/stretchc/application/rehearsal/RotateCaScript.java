@@ -19,9 +19,9 @@ record RotateCaScript() implements DrillScript {
     }
 
     @Override
-    public void prepare(DrillNight night) throws DrillFault {
+    public void prepare(DrillSession night) throws DrillException {
         if (night.options().networks()) {
-            throw new DrillFault("The certificates of this drill are valid for 127.0.0.1 only. Leave out `--netns`,"
+            throw new DrillException("The certificates of this drill are valid for 127.0.0.1 only. Leave out `--netns`,"
                     + " which gives every server another address.");
         }
         certificates(night).make(OLD, NEW);
@@ -29,7 +29,7 @@ record RotateCaScript() implements DrillScript {
     }
 
     @Override
-    public void play(DrillNight night) throws DrillFault {
+    public void play(DrillSession night) throws DrillException {
         DrillCertificates made = certificates(night);
         night.begin(Mark.Kind.CHANGED);
         secure(night, OLD, made.all());
@@ -40,11 +40,11 @@ record RotateCaScript() implements DrillScript {
         converge(night, 2);
     }
 
-    private static DrillCertificates certificates(DrillNight night) {
+    private static DrillCertificates certificates(DrillSession night) {
         return new DrillCertificates(night.out().resolve("tls"));
     }
 
-    private static void secure(DrillNight night, String signer, Path trusted) throws DrillFault {
+    private static void secure(DrillSession night, String signer, Path trusted) throws DrillException {
         DrillCertificates made = certificates(night);
         night.declared()
                 .edit(d -> d.secureRoutes(
@@ -56,7 +56,7 @@ record RotateCaScript() implements DrillScript {
      * new route shows that the servers trust each other. The server is outside the site of the drill, which by default
      * is the preferred site of leaders.
      */
-    private static void converge(DrillNight night, int change) throws DrillFault {
+    private static void converge(DrillSession night, int change) throws DrillException {
         night.planned("converge");
         List<ServerModel> servers = night.topology().backbone().voters().stream()
                 .filter(s -> !night.stage().lost().equals(s.site()))

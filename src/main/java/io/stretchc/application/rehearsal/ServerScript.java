@@ -23,7 +23,7 @@ record ServerScript(boolean forGood) implements DrillScript {
     }
 
     @Override
-    public void play(DrillNight night) throws DrillFault {
+    public void play(DrillSession night) throws DrillException {
         ServerName server = victim(night);
         night.begin(Mark.Kind.KILLED);
         night.lab("loss", "kill", server.text());
@@ -33,7 +33,7 @@ record ServerScript(boolean forGood) implements DrillScript {
         night.planned(words);
         if (!forGood) {
             night.awaitBroken(MEANT::containsAll);
-            DrillShell.pause(DrillNight.AFTER_MILLIS);
+            DrillShell.pause(DrillSession.AFTER_MILLIS);
             night.lab("server back", "start", server.text());
             awaitPlan(night, "fallback", "--undo");
             night.back("fallback", "--undo");
@@ -42,7 +42,7 @@ record ServerScript(boolean forGood) implements DrillScript {
     }
 
     /** Chooses the last of the site's servers with the tags of the load, so that another server of the site goes on. */
-    static ServerName victim(DrillNight night) throws DrillFault {
+    static ServerName victim(DrillSession night) throws DrillException {
         List<ServerName> site = night.stage().servers();
         List<ServerName> some = night.topology().backbone().voters().stream()
                 .filter(v -> site.contains(v.name())
@@ -50,14 +50,14 @@ record ServerScript(boolean forGood) implements DrillScript {
                 .map(ServerModel::name)
                 .toList();
         if (some.isEmpty() || site.size() < 2) {
-            throw new DrillFault("The site " + night.stage().lost()
+            throw new DrillException("The site " + night.stage().lost()
                     + " has no server that can be lost while another one of the site goes on.");
         }
         return some.get(some.size() - 1);
     }
 
     /** Waits until the loss or the return shows in everything that the planner looks at. */
-    private static void awaitPlan(DrillNight night, String... words) throws DrillFault {
+    private static void awaitPlan(DrillSession night, String... words) throws DrillException {
         DrillShell.await(() -> night.due(words) ? "" : "there is nothing to do for `" + String.join(" ", words) + "`");
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record ShortScript(String words, @Nullable TopologyChange draft, Actions actions) implements DrillScript {
     /** What is done while clients write. */
     interface Actions {
-        void play(DrillNight night) throws DrillFault;
+        void play(DrillSession night) throws DrillException;
     }
 
     ShortScript(String words, Actions actions) {
@@ -33,7 +33,7 @@ record ShortScript(String words, @Nullable TopologyChange draft, Actions actions
     }
 
     @Override
-    public void play(DrillNight night) throws DrillFault {
+    public void play(DrillSession night) throws DrillException {
         actions.play(night);
     }
 
@@ -49,44 +49,44 @@ record ShortScript(String words, @Nullable TopologyChange draft, Actions actions
     }
 
     /** The cluster changes to the topology that the user names. */
-    static void converge(DrillNight night) throws DrillFault {
+    static void converge(DrillSession night) throws DrillException {
         night.begin(Mark.Kind.CHANGED);
         if (night.options().to() == null) {
-            throw new DrillFault("The topology that the cluster changes to is missing; name it with --to.");
+            throw new DrillException("The topology that the cluster changes to is missing; name it with --to.");
         }
         night.declared().use(night.options().to());
         night.planned("converge");
     }
 
     /** The site gets another server, which then leaves again. */
-    static void shrink(DrillNight night) throws DrillFault {
+    static void shrink(DrillSession night) throws DrillException {
         change(TopologyChange.GROW).play(night);
         night.declared().changeBack();
         night.back("converge");
     }
 
     /** All servers are upgraded to the newest release, one at a time. */
-    static void upgrade(DrillNight night) throws DrillFault {
+    static void upgrade(DrillSession night) throws DrillException {
         night.begin(Mark.Kind.CHANGED);
         night.planned("upgrade", "--to", KnownReleases.newest().toString());
     }
 
     /** The site is evacuated, stopped for some seconds and gets everything back. */
-    static void evacuate(DrillNight night) throws DrillFault {
+    static void evacuate(DrillSession night) throws DrillException {
         String site = night.stage().lost().text();
         night.gather();
         night.begin(Mark.Kind.CHANGED);
         night.planned("evacuate", "--site", site);
         night.shell().must("ok to stop", night.words(List.of("ok-to-stop"), "--site", site));
         night.lab("stop", "stop", site);
-        DrillShell.pause(DrillNight.AFTER_MILLIS);
+        DrillShell.pause(DrillSession.AFTER_MILLIS);
         night.lab("start", "start", site);
         night.mark(Mark.Kind.STARTED);
         night.back("failback");
     }
 
     /** A server is killed and removed from the meta group, as by mistake, and becomes a member again under its own name. */
-    static void readmit(DrillNight night) throws DrillFault {
+    static void readmit(DrillSession night) throws DrillException {
         ServerName server = night.stage().servers().get(0);
         night.begin(Mark.Kind.KILLED);
         night.lab("loss", "kill", server.text());
@@ -102,7 +102,7 @@ record ShortScript(String words, @Nullable TopologyChange draft, Actions actions
      * A server was stopped and deleted from the topology, and nobody removed it from the cluster: the meta group and streams
      * still count it.
      */
-    static void scaledDown(DrillNight night) throws DrillFault {
+    static void scaledDown(DrillSession night) throws DrillException {
         night.begin(Mark.Kind.KILLED);
         night.lab("scaled down", "kill", night.stage().servers().get(0) + TopologyDraft.NEW);
         night.declared().changeBack();
@@ -116,7 +116,7 @@ record ShortScript(String words, @Nullable TopologyChange draft, Actions actions
      * The disk of a server is full, upon which nats-server switches its JetStream off. Nobody removed the server, so nothing
      * may readmit it, which would empty its store: with room on the disk, it goes on with what it has.
      */
-    static void diskFull(DrillNight night) throws DrillFault {
+    static void diskFull(DrillSession night) throws DrillException {
         String server = ServerScript.victim(night).text();
         night.begin(Mark.Kind.CHANGED);
         night.lab("disk full", "kill", server);
@@ -127,7 +127,7 @@ record ShortScript(String words, @Nullable TopologyChange draft, Actions actions
         int refused = ExitCode.REFUSED.number();
         List<String> readmit = night.words(List.of("plan", "readmit", server));
         if (night.shell().run("readmit", List.of(refused), readmit).exit() != refused) {
-            throw new DrillFault(
+            throw new DrillException(
                     "`plan readmit` did not refuse " + server + ", which is a member and whose disk is full.", true);
         }
         night.lab("room again", "kill", server);
@@ -140,11 +140,11 @@ record ShortScript(String words, @Nullable TopologyChange draft, Actions actions
     /**
      * Former servers leave traces: an arbiter that runs, one that is dead, and a dead replacement on which streams have members, while the server that it replaced is back. The topology declares none of them, and in the end no trace of them is left.
      */
-    static void purge(DrillNight night) throws DrillFault {
+    static void purge(DrillSession night) throws DrillException {
         List<ServerName> arbiters = reserves(night, Role.ARBITER, false);
         List<ServerName> replacements = reserves(night, Role.REPLACEMENT, true);
         if (arbiters.size() < 2 || replacements.isEmpty()) {
-            throw new DrillFault(
+            throw new DrillException(
                     "The topology declares too few reserves for this drill, which needs two arbiters outside the site "
                             + night.stage().lost() + " and a replacement in it.");
         }
@@ -162,12 +162,12 @@ record ShortScript(String words, @Nullable TopologyChange draft, Actions actions
         night.planned("purge");
     }
 
-    private static void started(DrillNight night, ServerName server) throws DrillFault {
+    private static void started(DrillSession night, ServerName server) throws DrillException {
         night.lab("trace", "start", server.text(), "--no-wait");
         night.cluster().joined(server);
     }
 
-    private static List<ServerName> reserves(DrillNight night, Role role, boolean here) {
+    private static List<ServerName> reserves(DrillSession night, Role role, boolean here) {
         return night.topology().backbone().reserves(role).stream()
                 .filter(r -> here == night.stage().lost().equals(r.site()))
                 .map(ServerModel::name)

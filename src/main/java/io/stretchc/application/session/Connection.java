@@ -2,9 +2,9 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.lab.process.LabFault;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Logins;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public record Connection(Map<String, String> options, boolean tlsFirst, Map<Stri
     }
 
     /** The logins that were asked for, or that are available. */
-    public Logins logins(Console console, @Nullable ResolvedTopology topology) throws LoginFault {
+    public Logins logins(Console console, @Nullable ResolvedTopology topology) throws CredentialsException {
         console.waits("the answers of the servers");
         return new LoginSearch(this, console.environment(), topology).find(lab(console, topology));
     }
@@ -55,23 +55,23 @@ public record Connection(Map<String, String> options, boolean tlsFirst, Map<Stri
     }
 
     /** The lab to connect to, if any: the one that is named, or without other options the one that runs the topology. */
-    public Optional<LabState> lab(Console console, @Nullable ResolvedTopology topology) throws LoginFault {
+    public Optional<LabState> lab(Console console, @Nullable ResolvedTopology topology) throws CredentialsException {
         return lab() != null || !new LoginSearch(this, console.environment(), topology).asked()
                 ? Labs.find(console.environment(), topology, lab())
                 : Optional.empty();
     }
 
     /** The lab to use: the one that is named, else the one that runs. */
-    public Optional<LabState> anyLab(Console console) throws LoginFault {
+    public Optional<LabState> anyLab(Console console) throws CredentialsException {
         try {
             return lab() != null || !new LoginSearch(this, console.environment(), null).asked()
                     ? Optional.of(Labs.of(console.environment()).select(lab()))
                     : Optional.empty();
-        } catch (LabFault e) {
+        } catch (LocalServerException e) {
             if (lab() == null) {
                 return Optional.empty();
             }
-            throw new LoginFault(e.getMessage());
+            throw new CredentialsException(e.getMessage());
         }
     }
 }

@@ -101,7 +101,7 @@ public record Console(
             clock.pause(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Ended(ExitCode.STOPPED, "interrupted.");
+            throw new CommandExitException(ExitCode.STOPPED, "interrupted.");
         }
     }
 

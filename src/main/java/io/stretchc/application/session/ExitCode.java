@@ -1,6 +1,6 @@
 package io.stretchc.application.session;
 
-import io.stretchc.language.diag.Fault;
+import io.stretchc.language.diag.StretchcException;
 
 /** The exit codes, the same for every command. */
 public enum ExitCode {
@@ -28,7 +28,7 @@ public enum ExitCode {
     }
 
     /** The exit code of a fault. */
-    public static ExitCode of(Fault fault) {
+    public static ExitCode of(StretchcException fault) {
         return valueOf(fault.kind().name());
     }
 

@@ -7,8 +7,8 @@ import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.imported.PodDigests;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServer;
 import io.stretchc.language.topology.ServerName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ public final class ExpectedDigests {
 
     private static SortedMap<String, String> ofLab(LabState lab) {
         var digests = new TreeMap<String, String>();
-        for (LabServer server : lab.servers()) {
+        for (LocalServer server : lab.servers()) {
             if (server.cluster().equals(lab.backbone().name())) {
                 try {
                     Path accounts = server.configuration()

@@ -1,6 +1,6 @@
 package io.stretchc.application.session;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +31,7 @@ public final class GitFile {
     static byte[] read(String name, int limit) throws IOException {
         String object = name.substring(PREFIX.length());
         if (object.startsWith("-") || object.indexOf(':') < 1) {
-            throw new IOException("it is not of the form " + Quote.of("git:REV:path"));
+            throw new IOException("it is not of the form " + Messages.of("git:REV:path"));
         }
         return run(List.of("cat-file", "blob", object), limit);
     }
@@ -57,7 +57,7 @@ public final class GitFile {
             String words = new String(err.readNBytes(1000), StandardCharsets.UTF_8);
             if (git.waitFor() != 0) {
                 String first = words.lines().findFirst().orElse("git failed");
-                throw new IOException("git says " + Quote.of(first.replaceFirst("^fatal: ", "")));
+                throw new IOException("git says " + Messages.of(first.replaceFirst("^fatal: ", "")));
             }
             return bytes;
         } catch (InterruptedException e) {

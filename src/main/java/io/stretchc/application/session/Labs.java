@@ -4,15 +4,15 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Processes;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Login;
-import io.stretchc.nats.LoginFault;
 import io.stretchc.nats.Logins;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The labs of this machine: chooses one of them, and knows how to log in to it. */
 public record Labs(LabHome home) {
-    public static Labs of(Map<String, String> environment) throws LabFault {
+    public static Labs of(Map<String, String> environment) throws LocalServerException {
         return new Labs(LabHome.of(environment));
     }
 
@@ -34,28 +34,28 @@ public record Labs(LabHome home) {
      *
      * @throws LabFault when there is none, or when the choice is not clear
      */
-    public LabState select(@Nullable String name) throws LabFault {
+    public LabState select(@Nullable String name) throws LocalServerException {
         if (name != null) {
             LabName parsed = LabName.parse(name)
-                    .orElseThrow(() -> LabFault.invalid(Quote.of(name) + " is not the name of a lab."));
+                    .orElseThrow(() -> LocalServerException.invalid(Messages.of(name) + " is not the name of a lab."));
             return home.find(parsed)
-                    .orElseThrow(() -> LabFault.invalid("There is no lab " + Quote.of(name)
+                    .orElseThrow(() -> LocalServerException.invalid("There is no lab " + Messages.of(name)
                             + " on this machine; `stretchc lab status` lists all" + " labs."));
         }
         return one(home.all());
     }
 
-    public static LabState one(List<LabState> labs) throws LabFault {
+    public static LabState one(List<LabState> labs) throws LocalServerException {
         List<LabState> running =
                 labs.stream().filter(l -> !Processes.of(l.servers()).isEmpty()).toList();
         List<LabState> meant = running.isEmpty() ? labs : running;
         if (meant.isEmpty()) {
-            throw LabFault.invalid(
+            throw LocalServerException.invalid(
                     "There is no lab on this machine; `stretchc lab up topologies/stretch.yaml` starts one.");
         }
         if (meant.size() > 1) {
-            throw LabFault.invalid("There are several labs, "
-                    + Quote.all(meant.stream().map(LabState::name).toList()) + "; choose one with `--lab`.");
+            throw LocalServerException.invalid("There are several labs, "
+                    + Messages.all(meant.stream().map(LabState::name).toList()) + "; choose one with `--lab`.");
         }
         return meant.get(0);
     }
@@ -64,7 +64,7 @@ public record Labs(LabHome home) {
      * The lab of a topology, if there is one; several are a fault. A lab that is running may have servers of other names, as
      * after `plan restore`; it then counts if there is none with the names of the topology.
      */
-    public Optional<LabState> of(ResolvedTopology topology) throws LabFault {
+    public Optional<LabState> of(ResolvedTopology topology) throws LocalServerException {
         ClusterModel backbone = topology.backbone();
         var names = new TreeSet<String>();
         backbone.servers().forEach(s -> names.add(s.name().text()));
@@ -95,7 +95,7 @@ public record Labs(LabHome home) {
         List<String> urls = lab.servers().stream()
                 .filter(s -> s.cluster().equals(cluster.name()))
                 .filter(s -> s.role() == Role.SERVER || running.contains(s))
-                .map(LabServer::url)
+                .map(LocalServer::url)
                 .toList();
         var accounts = new TreeMap<String, Login>();
         for (String account : cluster.accounts()) {
@@ -104,13 +104,13 @@ public record Labs(LabHome home) {
         return new Logins(
                 new Login(urls, cluster.userIn(cluster.system()), lab.password()),
                 accounts,
-                "the lab " + Quote.of(lab.name()));
+                "the lab " + Messages.of(lab.name()));
     }
 
     /** The lab that a command is about: the one that is named, or the one that runs its topology. */
     public static Optional<LabState> find(
             Map<String, String> environment, @Nullable ResolvedTopology topology, @Nullable String name)
-            throws LoginFault {
+            throws CredentialsException {
         try {
             if (name != null) {
                 return Optional.of(of(environment).select(name));
@@ -120,8 +120,8 @@ public record Labs(LabHome home) {
             return topology == null || noPlace
                     ? Optional.empty()
                     : of(environment).of(topology);
-        } catch (LabFault e) {
-            throw new LoginFault(e.getMessage());
+        } catch (LocalServerException e) {
+            throw new CredentialsException(e.getMessage());
         }
     }
 }

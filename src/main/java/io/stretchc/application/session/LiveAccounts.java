@@ -4,7 +4,7 @@ import io.stretchc.backups.store.Accounts;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.Greetings;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.JnatsTransfer;
@@ -74,11 +74,11 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
 
     /** Says that there is no login to an account, and what would give one. */
     public String missing(String account) {
-        return Quote.text(
+        return Messages.text(
                 "There is no login to the account `%s`: %s, or give `--account-context %s=NAME`.",
                 account,
                 logins.wanting().getOrDefault(account, "name a context at one of its users in the topology"),
-                Quote.plain(account));
+                Messages.plain(account));
     }
 
     /** The connection to an account. After a fault, the next call connects again. */

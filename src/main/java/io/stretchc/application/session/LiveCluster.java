@@ -3,8 +3,8 @@ package io.stretchc.application.session;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.Expected;
 import io.stretchc.cluster.observe.Observer;
-import io.stretchc.cluster.observe.Patience;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -61,11 +61,11 @@ public final class LiveCluster implements AutoCloseable {
 
     /** Observes the cluster once. */
     public ClusterSnapshot observe(Expected expected) throws QueryFault {
-        return observe(expected, Patience.USUAL);
+        return observe(expected, Timeouts.USUAL);
     }
 
     /** Observes the cluster once, with the time limits of the first time. */
-    public ClusterSnapshot observe(Expected expected, Patience patience) throws QueryFault {
+    public ClusterSnapshot observe(Expected expected, Timeouts patience) throws QueryFault {
         Observer at = observer == null ? new Observer(system, accounts, patience, clock::now) : observer;
         observer = at;
         ClusterSnapshot seen = at.observe(expected);

@@ -7,8 +7,8 @@ import io.stretchc.cluster.status.SplitBrain;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.nats.Credentials;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Greetings;
-import io.stretchc.nats.LoginFault;
 import io.stretchc.nats.Logins;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,19 +32,19 @@ public final class LiveSource implements AutoCloseable {
     }
 
     /** Observes the cluster. A split-brain ends the command, since neither side stands for the whole cluster. */
-    public ClusterSnapshot look() throws QueryFault, LoginFault {
+    public ClusterSnapshot look() throws QueryFault, CredentialsException {
         Survey survey = survey();
         Optional<SplitBrain> split = survey.splitBrain();
         if (split.isPresent()) {
             console.say("refused: " + split.get().refusal());
-            throw new Ended(ExitCode.REFUSED, null);
+            throw new CommandExitException(ExitCode.REFUSED, null);
         }
         survey.caveat().ifPresent(console::say);
         return survey.snapshot();
     }
 
     /** Observes every partition of the cluster that this machine reaches. */
-    public Survey survey() throws QueryFault, LoginFault {
+    public Survey survey() throws QueryFault, CredentialsException {
         console.waits("the answers of the servers");
         try {
             Session open = session;
@@ -62,7 +62,7 @@ public final class LiveSource implements AutoCloseable {
         }
     }
 
-    private Survey connectAndSurvey() throws QueryFault, LoginFault {
+    private Survey connectAndSurvey() throws QueryFault, CredentialsException {
         Logins logins = connection.logins(console, topology);
         if (logins.system().credentials() instanceof Credentials.UserJwt jwt) {
             jwt.ending(console.clock().now()).ifPresent(console::say);

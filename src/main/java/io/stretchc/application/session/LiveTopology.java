@@ -3,19 +3,19 @@ package io.stretchc.application.session;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.Generations;
+import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.check.CheckedTopology;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServer;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.nats.LoginFault;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.release.Upgrades;
 import java.util.Comparator;
 import java.util.List;
@@ -56,11 +56,11 @@ public record LiveTopology(
     }
 
     /** Reads a topology to compare a live cluster with it. In a lab the topology has the release that the lab runs. */
-    public static LiveTopology load(String file, Console console, Connection connection) throws LoginFault {
+    public static LiveTopology load(String file, Console console, Connection connection) throws CredentialsException {
         LiveTopology read = load(file, console);
         Optional<LabState> lab = connection.lab(console, read.topology);
         Optional<ServerVersion> oldest =
-                lab.flatMap(l -> l.servers().stream().map(LabServer::version).min(Comparator.naturalOrder()));
+                lab.flatMap(l -> l.servers().stream().map(LocalServer::version).min(Comparator.naturalOrder()));
         ServerVersion written = read.declared;
         if (oldest.isPresent() && !oldest.get().equals(written)) {
             if (written != null) {
@@ -74,7 +74,7 @@ public record LiveTopology(
 
     /** The same topology with the names under which rebuilt sites run now. */
     public LiveTopology adopting(ClusterSnapshot seen) {
-        return new LiveTopology(Generations.of(topology, seen).topology(), declared, hash, findings, lab);
+        return new LiveTopology(ReplacementResolver.of(topology, seen).topology(), declared, hash, findings, lab);
     }
 
     /** Returns this topology with further standby servers. */
@@ -86,7 +86,7 @@ public record LiveTopology(
     public LiveTopology with(@Nullable SiteName together) {
         return together == null
                 ? this
-                : new LiveTopology(LostTogether.withUndeclared(topology, together), declared, hash, findings, lab);
+                : new LiveTopology(FailureScope.withUndeclared(topology, together), declared, hash, findings, lab);
     }
 
     /**
@@ -109,7 +109,7 @@ public record LiveTopology(
             return Optional.of("To upgrade the servers to the declared release: " + upgrade + declared + " " + typed);
         }
         String rest = running.size() == 1 ? "." : ", and complete the upgrade: " + upgrade + newest + " " + typed;
-        return Optional.of(Quote.text("""
+        return Optional.of(Messages.text("""
                 Servers run nats-server %s, which is newer than the declared %s. Declare what runs,
                 `server_version: %s`%s""", newest, declared, newest, rest));
     }
@@ -121,7 +121,7 @@ public record LiveTopology(
      */
     public Optional<String> evacuation(ClusterSnapshot seen, String typed) {
         List<ServerName> evacuated = seen.evacuated(topology.backbone());
-        return evacuated.isEmpty() ? Optional.empty() : Optional.of(Quote.text("""
+        return evacuated.isEmpty() ? Optional.empty() : Optional.of(Messages.text("""
                 %s [was|were] evacuated, and so the cluster differs from the topology. Change nothing by hand for that.
                 When the maintenance is over, bring everything back: stretchc plan %s""", evacuated, typed));
     }

@@ -2,12 +2,12 @@ package io.stretchc.application.session;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.Contexts;
 import io.stretchc.nats.Credentials;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.KeyFiles;
 import io.stretchc.nats.Login;
-import io.stretchc.nats.LoginFault;
 import io.stretchc.nats.Logins;
 import io.stretchc.nats.TlsFiles;
 import java.util.List;
@@ -60,7 +60,7 @@ record LoginSearch(
     }
 
     /** The logins to a lab, if there is one, or else to another cluster. */
-    Logins find(Optional<LabState> lab) throws LoginFault {
+    Logins find(Optional<LabState> lab) throws CredentialsException {
         var wanting = new TreeMap<String, String>();
         TopologyLogins users = topology == null ? null : new TopologyLogins(topology.backbone(), environment, wanting);
         Optional<Logins> own = lab.isPresent()
@@ -72,7 +72,7 @@ record LoginSearch(
             String missing = topology == null
                     ? null
                     : wanting.get(topology.backbone().access().system().orElse(""));
-            throw new LoginFault(
+            throw new CredentialsException(
                     "There is no login to the cluster: no lab of this topology is running, and no context of the nats"
                             + " CLI is selected. "
                             + (missing == null ? "" : "For the topology's own users, " + missing + ". ")
@@ -95,7 +95,7 @@ record LoginSearch(
      * The login of a system user of the topology. A user without a context says nothing about TLS files, so the selected
      * context of the nats CLI takes precedence over it.
      */
-    private Optional<Logins> ownSystemLogin(@Nullable TopologyLogins users) throws LoginFault {
+    private Optional<Logins> ownSystemLogin(@Nullable TopologyLogins users) throws CredentialsException {
         if (users == null) {
             return Optional.empty();
         }
@@ -116,7 +116,7 @@ record LoginSearch(
     }
 
     /** The login that the options then change: a context, or one to the servers of the topology. */
-    private Logins base(Optional<Logins> own) throws LoginFault {
+    private Logins base(Optional<Logins> own) throws CredentialsException {
         var contexts = new Contexts(environment);
         String named = value("--context");
         if (named == null && own.isPresent()) {
@@ -126,7 +126,7 @@ record LoginSearch(
             named = contexts.selected().orElse(null);
         }
         if (named != null) {
-            return new Logins(contexts.load(named, secret()), new TreeMap<>(), "the context " + Quote.of(named));
+            return new Logins(contexts.load(named, secret()), new TreeMap<>(), "the context " + Messages.of(named));
         }
         List<String> urls = topology == null
                 ? List.of("nats://127.0.0.1:4222")
@@ -140,7 +140,7 @@ record LoginSearch(
         return urls == null ? login : login.at(Login.addresses(urls));
     }
 
-    private Login changed(Login base) throws LoginFault {
+    private Login changed(Login base) throws CredentialsException {
         Login login = placed(base);
         Credentials credentials = credentials(login.credentials() instanceof Credentials.None);
         TlsFiles tls = login.tls();
@@ -154,7 +154,7 @@ record LoginSearch(
     }
 
     /** What was given; as with the CLI, a JWT and a token in variables are only for a login that has nothing else. */
-    private Credentials credentials(boolean open) throws LoginFault {
+    private Credentials credentials(boolean open) throws CredentialsException {
         String name = value("--user");
         if (name != null) {
             String secret = secret();
@@ -169,15 +169,15 @@ record LoginSearch(
                         "token", open ? variable("NATS_TOKEN") : ""));
     }
 
-    private @Nullable String secret() throws LoginFault {
+    private @Nullable String secret() throws CredentialsException {
         String file = value("--password-file");
         String variable = value("--password-env");
         if (file != null) {
             return KeyFiles.password(file);
         }
         if (variable != null && variable(variable).isEmpty()) {
-            throw new LoginFault(
-                    "The environment variable " + Quote.of(variable) + ", which --password-env names, is not set.");
+            throw new CredentialsException(
+                    "The environment variable " + Messages.of(variable) + ", which --password-env names, is not set.");
         }
         return variable != null ? variable(variable) : value("--password");
     }

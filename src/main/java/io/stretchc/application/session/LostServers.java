@@ -3,8 +3,8 @@ package io.stretchc.application.session;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.process.LabServer;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.Greeting;
@@ -64,20 +64,20 @@ public final class LostServers {
                     .filter(s -> lost.stream().anyMatch(p -> p.server().text().equals(s.name())))
                     .filter(s -> seen.servers().stream()
                             .noneMatch(known -> known.now().id().equals(s.id())))
-                    .ifPresent(s -> answering.add(Quote.of(s.name()) + " at " + greeting.place()));
+                    .ifPresent(s -> answering.add(Messages.of(s.name()) + " at " + greeting.place()));
             lost.stream() // a replacement has the address of the server that it replaces
                     .filter(p -> greeting.hangs() && p.url().equals(greeting.url()))
                     .findFirst()
-                    .ifPresent(p -> hanging.add(Quote.of(p.server()) + " at " + greeting.place()));
+                    .ifPresent(p -> hanging.add(Messages.of(p.server()) + " at " + greeting.place()));
         }
         if (answering.isEmpty() && hanging.isEmpty()) {
             return Optional.empty();
         }
         String here = answering.isEmpty() ? "" : " These answer: " + String.join(", ", answering) + ".";
-        String silent = hanging.isEmpty() ? "" : Quote.text("""
+        String silent = hanging.isEmpty() ? "" : Messages.text("""
                 These accept connections, but send nothing, as suspended servers do:
                 %s.""", String.join(", ", hanging));
-        return Optional.of(Quote.text("""
+        return Optional.of(Messages.text("""
                 The site %s was called lost, but its servers are not stopped.%s%s Clients that reach the site may still
                 write there, and these messages would be lost. If the site is to be given up, stop its servers first.
                 Otherwise restore the connection between the sites; nothing needs to be forced
@@ -104,7 +104,7 @@ public final class LostServers {
     private static List<Place> places(LiveTopology topology) {
         var places = new ArrayList<Place>();
         if (topology.lab().isPresent()) {
-            for (LabServer server : topology.lab().get().servers()) {
+            for (LocalServer server : topology.lab().get().servers()) {
                 if (server.role() != Role.STAND_IN && server.site() != null) {
                     places.add(new Place(server.url(), server.name(), server.site()));
                 }

@@ -8,8 +8,8 @@ import io.stretchc.cluster.status.Survey;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.process.LabServer;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.LocalServer;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.nats.Greeting;
@@ -44,7 +44,7 @@ final class PartitionSearch {
         ClusterModel cluster = topology.backbone();
         this.declaredUrls = lab.map(l -> l.servers().stream()
                         .filter(s -> s.cluster().equals(cluster.name()))
-                        .map(LabServer::url))
+                        .map(LocalServer::url))
                 .orElseGet(() -> cluster.all().filter(ServerModel::declared).map(cluster::url))
                 .distinct()
                 .toList();

@@ -1,7 +1,7 @@
 package io.stretchc.application.session;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
@@ -80,16 +80,16 @@ public final class PlanFile {
         try (InputStream in = file.equals("-") ? console.in() : InputFile.open(file)) {
             reading = new PlanCodec().read(in, LIMIT);
         } catch (IOException e) {
-            throw new Ended(
+            throw new CommandExitException(
                     ExitCode.INVALID,
-                    "the plan " + Quote.of(file) + " cannot be read: " + e.getMessage()
+                    "the plan " + Messages.of(file) + " cannot be read: " + e.getMessage()
                             + ". Name a plan that `stretchc plan` made.");
         }
         if (reading instanceof PlanCodec.Reading.Bad bad) {
-            throw new Ended(ExitCode.INVALID, Quote.of(file) + ": " + bad.reason());
+            throw new CommandExitException(ExitCode.INVALID, Messages.of(file) + ": " + bad.reason());
         }
         if (reading instanceof PlanCodec.Reading.OtherFormat other) {
-            throw new Ended(ExitCode.REFUSED, Quote.of(file) + ": " + other.reason());
+            throw new CommandExitException(ExitCode.REFUSED, Messages.of(file) + ": " + other.reason());
         }
         return (PlanCodec.Reading.Good) reading;
     }

@@ -3,7 +3,7 @@ package io.stretchc.application.session;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.ContextSpec;
 import io.stretchc.language.topology.UserSpec;
@@ -40,7 +40,7 @@ public final class RequiredCredentials {
         text.append(
                 cluster.access().system().flatMap(name -> source(cluster, name)).orElse(SYSTEM_OPTIONS));
         for (String account : accounts(plan.steps())) {
-            String name = Quote.plain(account);
+            String name = Messages.plain(account);
             text.append("\n  ")
                     .append(name)
                     .append(": ")
@@ -68,10 +68,10 @@ public final class RequiredCredentials {
     private static Optional<String> source(UserSpec user) {
         Optional<String> keyFile = Stream.ofNullable(user.context())
                 .flatMap(RequiredCredentials::keyFiles)
-                .map(file -> "the file " + Quote.of(file))
+                .map(file -> "the file " + Messages.of(file))
                 .findFirst();
         return keyFile.or(() ->
-                Optional.ofNullable(user.passwordVariable()).map(variable -> "the variable " + Quote.of(variable)));
+                Optional.ofNullable(user.passwordVariable()).map(variable -> "the variable " + Messages.of(variable)));
     }
 
     private static Stream<String> keyFiles(ContextSpec context) {

@@ -2,7 +2,7 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.system.Threads;
@@ -65,11 +65,12 @@ public final class SnapshotFile {
             if (reading instanceof SnapshotCodec.Reading.Good good) {
                 return good;
             }
-            throw new Ended(ExitCode.INVALID, Quote.of(name) + ": " + ((SnapshotCodec.Reading.Bad) reading).reason());
+            throw new CommandExitException(
+                    ExitCode.INVALID, Messages.of(name) + ": " + ((SnapshotCodec.Reading.Bad) reading).reason());
         } catch (IOException e) {
-            throw new Ended(
+            throw new CommandExitException(
                     ExitCode.INVALID,
-                    "The snapshot " + Quote.of(name) + " cannot be read: " + e.getMessage()
+                    "The snapshot " + Messages.of(name) + " cannot be read: " + e.getMessage()
                             + ". Make one with `stretchc observe -o FILE`.");
         }
     }

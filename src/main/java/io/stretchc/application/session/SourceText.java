@@ -69,7 +69,7 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
     }
 
     private static SourceText unreadable(String name, String why, String fix) {
-        String message = "The file " + io.stretchc.language.diag.Quote.of(name) + " cannot be read: " + why + ".";
+        String message = "The file " + io.stretchc.language.diag.Messages.of(name) + " cannot be read: " + why + ".";
         var d = new Diagnostic(Code.FS101, Code.FS101.severity(), name, Span.START, message, fix, List.of());
         return new SourceText(name, null, List.of(d));
     }

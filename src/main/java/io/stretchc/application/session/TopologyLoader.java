@@ -28,7 +28,7 @@ public final class TopologyLoader {
         Loaded loaded = load(console, file, version);
         if (loaded.checked.failed()) {
             console.err().print(Reporter.render(List.of(loaded), Reporter.Format.text, console.messages()));
-            throw new Ended(ExitCode.INVALID, null);
+            throw new CommandExitException(ExitCode.INVALID, null);
         }
         return loaded.checked;
     }

@@ -9,8 +9,8 @@ import io.stretchc.language.topology.Permissions;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.UserSpec;
 import io.stretchc.nats.Contexts;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Login;
-import io.stretchc.nats.LoginFault;
 import io.stretchc.nats.TlsFiles;
 import java.io.File;
 import java.util.List;
@@ -34,19 +34,19 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
     private static final ContextSpec NO_CONTEXT = new ContextSpec("topology", null, null, null, null, null, null);
 
     /** The login of a system user that declares a context. */
-    Optional<Login> systemContext() throws LoginFault {
+    Optional<Login> systemContext() throws CredentialsException {
         AccountSpec system = systemAccount();
         return system == null ? Optional.empty() : firstAvailable(system, usersWithContext(system));
     }
 
     /** The login of a system user that declares no context. */
-    Optional<Login> systemUser() throws LoginFault {
+    Optional<Login> systemUser() throws CredentialsException {
         AccountSpec system = systemAccount();
         return system == null ? Optional.empty() : firstAvailable(system, usersWithoutContext(system));
     }
 
     /** The logins of the other accounts, at the servers of the system login. */
-    SortedMap<String, Login> accounts(Login system) throws LoginFault {
+    SortedMap<String, Login> accounts(Login system) throws CredentialsException {
         var logins = new TreeMap<String, Login>();
         for (AccountSpec account : cluster.access().accounts()) {
             if (!account.system()) {
@@ -98,7 +98,7 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
                 .orElse(null);
     }
 
-    private Optional<Login> login(AccountSpec account) throws LoginFault {
+    private Optional<Login> login(AccountSpec account) throws CredentialsException {
         Optional<Login> login = firstAvailable(account, candidates(account));
         if (login.isEmpty() && acceptsAnonymous(cluster, account)) {
             return Optional.of(new Login(cluster.urls(), (String) null, null));
@@ -115,7 +115,7 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
         return mayUseApi(account, user);
     }
 
-    private Optional<Login> firstAvailable(AccountSpec account, List<UserSpec> users) throws LoginFault {
+    private Optional<Login> firstAvailable(AccountSpec account, List<UserSpec> users) throws CredentialsException {
         for (UserSpec user : users) {
             ContextSpec context = Objects.requireNonNullElse(user.context(), NO_CONTEXT);
             if (isAvailable(user, context, account.name().text())) {

@@ -25,16 +25,16 @@ final class S2Block {
      * @param out the destination, large enough for the largest block
      * @return the number of bytes written to {@code out}
      */
-    static int decode(byte[] in, int begin, int end, byte[] out) throws DamagedArchive {
+    static int decode(byte[] in, int begin, int end, byte[] out) throws DamagedArchiveException {
         return new S2Block(in, begin, end).into(out);
     }
 
     /** The unpacked size that the block states, in bytes. */
-    static long length(byte[] in, int begin, int end) throws DamagedArchive {
+    static long length(byte[] in, int begin, int end) throws DamagedArchiveException {
         return new S2Block(in, begin, end).length();
     }
 
-    private long length() throws DamagedArchive {
+    private long length() throws DamagedArchiveException {
         long length = 0;
         int shift = 0;
         int b;
@@ -46,7 +46,7 @@ final class S2Block {
         return length;
     }
 
-    private int into(byte[] out) throws DamagedArchive {
+    private int into(byte[] out) throws DamagedArchiveException {
         long length = length();
         if (length > out.length) {
             throw bad();
@@ -93,11 +93,11 @@ final class S2Block {
         return made;
     }
 
-    private int literal(int code) throws DamagedArchive {
+    private int literal(int code) throws DamagedArchiveException {
         return code < 60 ? code + 1 : little(code - 59) + 1;
     }
 
-    private int repeated(int code) throws DamagedArchive {
+    private int repeated(int code) throws DamagedArchiveException {
         return switch (code) {
             case 5 -> little(1) + 4;
             case 6 -> little(2) + (1 << 8);
@@ -120,7 +120,7 @@ final class S2Block {
         }
     }
 
-    private int little(int bytes) throws DamagedArchive {
+    private int little(int bytes) throws DamagedArchiveException {
         int value = 0;
         for (int i = 0; i < bytes; i++) {
             value |= next() << (8 * i);
@@ -128,14 +128,14 @@ final class S2Block {
         return value;
     }
 
-    private int next() throws DamagedArchive {
+    private int next() throws DamagedArchiveException {
         if (at >= end) {
             throw bad();
         }
         return in[at++] & 0xff;
     }
 
-    private static DamagedArchive bad() {
-        return new DamagedArchive("holds a block that cannot be unpacked");
+    private static DamagedArchiveException bad() {
+        return new DamagedArchiveException("holds a block that cannot be unpacked");
     }
 }

@@ -64,8 +64,8 @@ final class S2Stream extends InputStream {
         return n;
     }
 
-    private static DamagedArchive cut() {
-        return new DamagedArchive("is cut off");
+    private static DamagedArchiveException cut() {
+        return new DamagedArchiveException("is cut off");
     }
 
     /** Unpacks the next chunk, which may be empty. Returns whether there was one. */
@@ -80,10 +80,10 @@ final class S2Stream extends InputStream {
         int kind = header[0] & 0xff;
         int length = (header[1] & 0xff) | ((header[2] & 0xff) << 8) | ((header[3] & 0xff) << 16);
         if (!named && kind != NAME) {
-            throw new DamagedArchive("is not an S2 stream");
+            throw new DamagedArchiveException("is not an S2 stream");
         }
         if (length > LARGEST_CHUNK && kind < FIRST_SKIPPABLE) {
-            throw new DamagedArchive("holds a chunk that is too large");
+            throw new DamagedArchiveException("holds a chunk that is too large");
         }
         if (kind >= FIRST_SKIPPABLE && kind != NAME) {
             if (in.readNBytes(length).length < length) { // read, not skipped: the caller hashes all bytes
@@ -102,31 +102,31 @@ final class S2Stream extends InputStream {
             return true;
         }
         if (kind > PLAIN || length < 4) {
-            throw new DamagedArchive("holds a chunk of an unknown type");
+            throw new DamagedArchiveException("holds a chunk of an unknown type");
         }
         unpack(kind, length);
         return true;
     }
 
-    private void name(int length) throws DamagedArchive {
+    private void name(int length) throws DamagedArchiveException {
         for (byte[] name : NAMES) {
             named |= length == name.length && java.util.Arrays.equals(chunk, 0, length, name, 0, length);
         }
         if (!named) {
-            throw new DamagedArchive("is not an S2 stream");
+            throw new DamagedArchiveException("is not an S2 stream");
         }
     }
 
-    private void reserve(long size) throws DamagedArchive {
+    private void reserve(long size) throws DamagedArchiveException {
         if (size > LARGEST) {
-            throw new DamagedArchive("holds a chunk that is too large");
+            throw new DamagedArchiveException("holds a chunk that is too large");
         }
         if (size > block.length) {
             block = new byte[(int) Math.min(LARGEST, size * 2)];
         }
     }
 
-    private void unpack(int kind, int length) throws DamagedArchive {
+    private void unpack(int kind, int length) throws DamagedArchiveException {
         int size;
         if (kind == COMPRESSED) {
             reserve(S2Block.length(chunk, 4, length));
@@ -142,7 +142,7 @@ final class S2Stream extends InputStream {
         int masked = ((sum >>> 15) | (sum << 17)) + 0xa282ead8;
         int said = (chunk[0] & 0xff) | ((chunk[1] & 0xff) << 8) | ((chunk[2] & 0xff) << 16) | ((chunk[3] & 0xff) << 24);
         if (masked != said) {
-            throw new DamagedArchive("was changed: a checksum in it is wrong");
+            throw new DamagedArchiveException("was changed: a checksum in it is wrong");
         }
         at = 0;
         end = size;

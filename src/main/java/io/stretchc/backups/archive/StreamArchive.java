@@ -26,7 +26,7 @@ public final class StreamArchive {
     private StreamArchive() {}
 
     /** Reads an archive and leaves the stream at its end. */
-    public static Contents check(InputStream in) throws IOException, DamagedArchive {
+    public static Contents check(InputStream in) throws IOException, DamagedArchiveException {
         return check(in, bytes -> {});
     }
 
@@ -35,11 +35,11 @@ public final class StreamArchive {
      *
      * @param unpacked receives the number of bytes of each chunk
      */
-    public static Contents check(InputStream in, LongConsumer unpacked) throws IOException, DamagedArchive {
+    public static Contents check(InputStream in, LongConsumer unpacked) throws IOException, DamagedArchiveException {
         var archive = new PushbackInputStream(new S2Stream(in, unpacked), MAGIC.length);
         byte[] first = archive.readNBytes(MAGIC.length);
         if (first.length == 0) {
-            throw new DamagedArchive("is empty");
+            throw new DamagedArchiveException("is empty");
         }
         try {
             if (Arrays.equals(first, MAGIC)) {
@@ -48,13 +48,13 @@ public final class StreamArchive {
             archive.unread(first);
             return new TarWalk(new DataInputStream(archive)).walk();
         } catch (EOFException e) {
-            throw new DamagedArchive("is cut off");
+            throw new DamagedArchiveException("is cut off");
         } catch (NumberFormatException e) {
-            throw DamagedArchive.misshapen();
+            throw DamagedArchiveException.misshapen();
         }
     }
 
-    private static Contents messages(DataInputStream archive) throws IOException, DamagedArchive {
+    private static Contents messages(DataInputStream archive) throws IOException, DamagedArchiveException {
         var consumers = new TreeSet<String>();
         long count = 0;
         long last = 0;
@@ -67,7 +67,7 @@ public final class StreamArchive {
             long head = varint(archive);
             long body = varint(archive);
             if (nameLength < 0 || nameLength > LONGEST_NAME || head < 0 || body < 0 || head + body < 0) {
-                throw DamagedArchive.misshapen();
+                throw DamagedArchiveException.misshapen();
             }
             if (nameLength == 0 && time == 0 && sequence == 0 && head == 0 && body == 0) {
                 break;
@@ -77,7 +77,7 @@ public final class StreamArchive {
             archive.skipNBytes(head + body);
             if (sequence != 0) {
                 if (!state || sequence <= last) {
-                    throw DamagedArchive.misshapen();
+                    throw DamagedArchiveException.misshapen();
                 }
                 last = sequence;
                 count++;
@@ -91,7 +91,7 @@ public final class StreamArchive {
             }
         }
         if (!state || archive.read() >= 0) {
-            throw DamagedArchive.misshapen();
+            throw DamagedArchiveException.misshapen();
         }
         return new Contents(ArchiveFormat.MESSAGES, consumers, count, last);
     }
@@ -105,6 +105,6 @@ public final class StreamArchive {
                 return value;
             }
         }
-        throw DamagedArchive.misshapen();
+        throw DamagedArchiveException.misshapen();
     }
 }

@@ -40,7 +40,7 @@ final class TarWalk {
                 continue;
             }
             if (header[156] != '0' && header[156] != 0) {
-                throw DamagedArchive.misshapen();
+                throw DamagedArchiveException.misshapen();
             }
             size = records.containsKey("size") ? Long.parseLong(records.get("size")) : size;
             archive.skipNBytes((size + BLOCK - 1) / BLOCK * BLOCK);
@@ -48,10 +48,10 @@ final class TarWalk {
             records.clear();
         }
         if (paths.contains("errors.txt")) {
-            throw new DamagedArchive("is not complete: the server that wrote it reported an error");
+            throw new DamagedArchiveException("is not complete: the server that wrote it reported an error");
         }
         if (!paths.contains("meta.inf")) {
-            throw new DamagedArchive("has no configuration of a stream in it");
+            throw new DamagedArchiveException("has no configuration of a stream in it");
         }
         Set<String> consumers = paths.stream()
                 .filter(path -> path.startsWith("obs/"))
@@ -70,7 +70,7 @@ final class TarWalk {
         archive.readFully(header);
         for (int n = BLOCK; n >= 0; n = archive.read(header)) {
             if (!empty(n)) {
-                throw DamagedArchive.misshapen();
+                throw DamagedArchiveException.misshapen();
             }
         }
         return false;
@@ -80,19 +80,19 @@ final class TarWalk {
         return Arrays.equals(header, 0, length, EMPTY, 0, length);
     }
 
-    private void sum() throws DamagedArchive {
+    private void sum() throws DamagedArchiveException {
         long sum = 0;
         for (int i = 0; i < BLOCK; i++) {
             sum += i >= 148 && i < 156 ? ' ' : header[i] & 0xff;
         }
         if (sum != Long.parseLong("0" + text(148, 8), 8)) {
-            throw DamagedArchive.misshapen();
+            throw DamagedArchiveException.misshapen();
         }
     }
 
     private void read(long size, Map<String, String> records) throws IOException {
         if (size > LARGEST_EXTENSION) {
-            throw DamagedArchive.misshapen();
+            throw DamagedArchiveException.misshapen();
         }
         var text = new byte[(int) size];
         archive.readFully(text);

@@ -1,6 +1,6 @@
 package io.stretchc.backups.manifest;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public final class DirectoryName {
 
     /** The directory of a name. */
     public static String of(String name) {
-        String text = Quote.percent(name, PLAIN);
+        String text = Messages.percent(name, PLAIN);
         return text.isEmpty() ? "%" : text.replaceFirst("^[.]", "%2E");
     }
 

@@ -2,7 +2,7 @@ package io.stretchc.backups.store;
 
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.DirectoryName;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.OwnerOnly;
 import java.io.IOException;
@@ -26,16 +26,16 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
     private static final String FRESH = "fresh";
 
     /** Opens a directory, and creates it if it does not exist. */
-    public static BackupDirectory open(String name) throws BackupFault {
+    public static BackupDirectory open(String name) throws BackupException {
         try {
             Path root = Path.of(name);
             Files.createDirectories(root.resolve(PARTIAL), OwnerOnly.directory());
             FileChannel lock = OwnerOnly.locked(root.resolve(PARTIAL).resolve("lock"))
-                    .orElseThrow(() -> new BackupFault("Another process is making a backup in " + Quote.of(name)
+                    .orElseThrow(() -> new BackupException("Another process is making a backup in " + Messages.of(name)
                             + " now. Wait until it has ended."));
             return new BackupDirectory(root, lock);
         } catch (IOException | InvalidPathException e) {
-            throw new BackupFault("The directory " + Quote.of(name)
+            throw new BackupException("The directory " + Messages.of(name)
                     + " cannot be created or written to; check its name and permissions.");
         }
     }
@@ -49,7 +49,7 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
      * The manifest of a backup, if its files are as the manifest says. If an interrupted run had put the backup aside
      * to replace it, it is moved back first.
      */
-    public Optional<BackupManifest> whole(String account, String stream) throws BackupFault {
+    public Optional<BackupManifest> whole(String account, String stream) throws BackupException {
         StoredBackup stored = of(account, stream);
         try {
             Path former = partial(account, stream).resolve(FORMER);
@@ -58,12 +58,12 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
                 AtomicFile.rename(former, stored.directory());
             }
         } catch (IOException e) {
-            throw new BackupFault("The backup in " + Quote.of(stored.directory())
+            throw new BackupException("The backup in " + Messages.of(stored.directory())
                     + " was put aside by an interrupted run and cannot be moved back.");
         }
         try {
             return stored.manifest().filter(stored::intact);
-        } catch (BackupFault e) {
+        } catch (BackupException e) {
             return Optional.empty(); // the backup is made anew
         }
     }

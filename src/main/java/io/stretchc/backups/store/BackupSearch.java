@@ -3,7 +3,7 @@ package io.stretchc.backups.store;
 import io.stretchc.backups.codec.BackupFile;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.DirectoryName;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,15 +35,15 @@ public final class BackupSearch {
     public record Found(StoredBackup backup, String account, boolean told, String stream, Instant made, String fault) {}
 
     /** All backups, in the order of their paths. */
-    public static List<Found> below(String name) throws BackupFault {
+    public static List<Found> below(String name) throws BackupException {
         Path root;
         try {
             root = Path.of(name);
         } catch (InvalidPathException e) {
-            throw new BackupFault("The name " + Quote.of(name) + " is not a valid path.");
+            throw new BackupException("The name " + Messages.of(name) + " is not a valid path.");
         }
         if (!Files.isDirectory(root)) {
-            throw new BackupFault("There is no directory " + Quote.of(name) + ".");
+            throw new BackupException("There is no directory " + Messages.of(name) + ".");
         }
         try (Stream<Path> all = Files.find(root, DEEPEST, (p, a) -> a.isDirectory() && !partial(root.relativize(p)))) {
             return all.sorted()
@@ -52,7 +52,7 @@ public final class BackupSearch {
                     .map(b -> found(b, root))
                     .toList();
         } catch (IOException | UncheckedIOException e) {
-            throw new BackupFault("The directory " + Quote.of(name) + " cannot be read; check its permissions.");
+            throw new BackupException("The directory " + Messages.of(name) + " cannot be read; check its permissions.");
         }
     }
 
@@ -71,7 +71,7 @@ public final class BackupSearch {
             Instant made = Files.getLastModifiedTime(backup.directory().resolve(StoredBackup.FILE))
                     .toInstant();
             return new Found(backup, around(backup, root), false, file.stream(), made, "");
-        } catch (BackupFault e) {
+        } catch (BackupException e) {
             return new Found(backup, "", false, "", Instant.EPOCH, e.getMessage());
         } catch (IOException e) {
             return new Found(backup, "", false, "", Instant.EPOCH, "It cannot be read.");

@@ -7,7 +7,7 @@ import io.stretchc.backups.manifest.BackupManifest.Consumer;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamError;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
         var remarks = new ArrayList<String>();
         List<String> recreated = consumers().stream().map(Consumer::name).toList();
         if (!recreated.isEmpty()) {
-            remarks.add(Quote.text("""
+            remarks.add(Messages.text("""
                     Recreated from the manifest: %s. [It resumes after its|They resume after their] acknowledgement
                     floor, so some messages may be redelivered.""", recreated));
         }
@@ -42,7 +42,7 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
         if (!recreated.isEmpty()
                 && removesAcknowledged
                 && !backup.contents().consumers().isEmpty()) {
-            remarks.add(Quote.text(
+            remarks.add(Messages.text(
                     """
                     WARNING: with %s retention, nats-server may have removed messages that only these consumers needed,
                     before they existed again. The backup has %s [message|messages].""", backup.file().retention(), backup.file().counts().messages()));
@@ -53,12 +53,12 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
         List<String> absent =
                 unreachable.stream().filter(name -> !recreated.contains(name)).toList();
         if (!outdated.isEmpty()) {
-            remarks.add(Quote.text("""
+            remarks.add(Messages.text("""
                     %s had no leader during the backup, so [its position is|their positions are] older, or
                     reset.""", outdated));
         }
         if (!absent.isEmpty()) {
-            remarks.add(Quote.text("""
+            remarks.add(Messages.text("""
                     NOT RESTORED: %s had no leader during the backup. Create [it|them] again.""", absent));
         }
         return remarks;
@@ -86,7 +86,7 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
             Optional<String> error = reply instanceof ClusterQuery.Reply.Answer answer
                     ? JetStreamError.in(answer.text())
                     : Optional.of("no response");
-            error.ifPresent(why -> failures.add(Quote.of(consumer.name()) + " (" + Quote.sentence(why) + ")"));
+            error.ifPresent(why -> failures.add(Messages.of(consumer.name()) + " (" + Messages.sentence(why) + ")"));
         }
         return failures.isEmpty() ? Optional.empty() : Optional.of("cannot create " + String.join(", ", failures));
     }

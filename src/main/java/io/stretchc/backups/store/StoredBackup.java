@@ -1,7 +1,7 @@
 package io.stretchc.backups.store;
 
 import io.stretchc.backups.archive.Contents;
-import io.stretchc.backups.archive.DamagedArchive;
+import io.stretchc.backups.archive.DamagedArchiveException;
 import io.stretchc.backups.archive.StreamArchive;
 import io.stretchc.backups.codec.BackupCodec;
 import io.stretchc.backups.codec.BackupFile;
@@ -9,7 +9,7 @@ import io.stretchc.backups.manifest.ArchiveFormat;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.FileSum;
 import io.stretchc.cluster.observe.JetStreamError;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.FileHash;
@@ -64,7 +64,7 @@ public record StoredBackup(Path directory) {
         public Optional<String> refusal(ServerVersion version) {
             return contents.format().restoredBy(version)
                     ? Optional.empty()
-                    : Optional.of(Quote.text("""
+                    : Optional.of(Messages.text("""
                     The backup in `%s` was made by nats-server 2.15 or later, and nats-server %s cannot read that
                     format.""", directory, version));
         }
@@ -79,7 +79,7 @@ public record StoredBackup(Path directory) {
          * @param progress receives the number of bytes that the server took
          */
         public void restore(Transfer transfer, List<String> tags, int replicas, LongConsumer progress)
-                throws TransferFault, IOException {
+                throws TransferException, IOException {
             Duration patience = UNPACKING.plusSeconds(Math.max(0, file.counts().bytes()) / SLOWEST_BYTES_PER_SECOND);
             try (InputStream in = new BufferedInputStream(Files.newInputStream(archive), PIECE)) {
                 String answer = transfer.restore(file.stream(), file.request(tags, replicas), patience, most -> {
@@ -89,7 +89,7 @@ public record StoredBackup(Path directory) {
                 });
                 Optional<String> fault = JetStreamError.in(answer);
                 if (fault.isPresent()) {
-                    throw new TransferFault(false, fault.get());
+                    throw new TransferException(false, fault.get());
                 }
             }
         }
@@ -103,7 +103,7 @@ public record StoredBackup(Path directory) {
     }
 
     /** The manifest, without a look at the other files; null if there is none. A damaged one is a fault. */
-    public Optional<BackupManifest> manifest() throws BackupFault {
+    public Optional<BackupManifest> manifest() throws BackupException {
         Path path = directory.resolve(MANIFEST);
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             return Optional.empty();
@@ -116,7 +116,7 @@ public record StoredBackup(Path directory) {
     }
 
     /** The configuration and state, without a look at the other files. */
-    public BackupFile file() throws BackupFault {
+    public BackupFile file() throws BackupException {
         Path path = directory.resolve(FILE);
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             throw fault("It lacks the file " + FILE + ".");
@@ -130,7 +130,7 @@ public record StoredBackup(Path directory) {
         try {
             against(manifest, file(), true);
             return true;
-        } catch (BackupFault | IOException e) {
+        } catch (BackupException | IOException e) {
             return false;
         }
     }
@@ -139,7 +139,7 @@ public record StoredBackup(Path directory) {
      * Reads the whole backup once: compares the files with the manifest, if there is one, and reads the archive to its
      * end. Changes nothing.
      */
-    public Whole check() throws BackupFault {
+    public Whole check() throws BackupException {
         Optional<BackupManifest> manifest = manifest();
         BackupFile file = file();
         List<Path> archives = archives();
@@ -163,14 +163,14 @@ public record StoredBackup(Path directory) {
 
     /** Reads the archive once to its end, for its content and its checksum. */
     private Whole read(Path archive, BackupFile file, Optional<BackupManifest> manifest)
-            throws BackupFault, IOException {
+            throws BackupException, IOException {
         MessageDigest digest = Sha256.begin();
         try (var in = new DigestInputStream(new BufferedInputStream(Files.newInputStream(archive), PIECE), digest)) {
             Contents contents = null;
-            BackupFault damage = null;
+            BackupException damage = null;
             try {
                 contents = StreamArchive.check(in);
-            } catch (DamagedArchive e) {
+            } catch (DamagedArchiveException e) {
                 damage = fault("Its archive " + name(archive) + " " + e.getMessage() + ".");
             }
             in.transferTo(OutputStream.nullOutputStream());
@@ -197,7 +197,8 @@ public record StoredBackup(Path directory) {
      *
      * @param archive whether to compare the checksum of the archive, too
      */
-    private void against(BackupManifest manifest, BackupFile file, boolean archive) throws BackupFault, IOException {
+    private void against(BackupManifest manifest, BackupFile file, boolean archive)
+            throws BackupException, IOException {
         for (FileSum sum : manifest.files()) {
             if (!sum.name().equals(FILE) && !ARCHIVES.contains(sum.name())) {
                 throw fault("Its manifest names a file that does not belong to a backup.");
@@ -217,11 +218,11 @@ public record StoredBackup(Path directory) {
         }
     }
 
-    private BackupFault changed(String name) {
+    private BackupException changed(String name) {
         return fault("Its file " + name + " was changed after it was written: its SHA-256 differs.");
     }
 
-    private Contents counted(Contents contents, BackupFile file) throws BackupFault {
+    private Contents counted(Contents contents, BackupFile file) throws BackupException {
         if (contents.messages() >= 0
                 && contents.lastSequence() > 0
                 && file.counts().messages() > 0
@@ -244,7 +245,7 @@ public record StoredBackup(Path directory) {
         return String.valueOf(path.getFileName());
     }
 
-    private String text(Path path) throws BackupFault {
+    private String text(Path path) throws BackupException {
         try {
             InputFile.checkOwn(path);
             return new String(InputFile.read(path, LARGEST_TEXT), StandardCharsets.UTF_8);
@@ -253,7 +254,7 @@ public record StoredBackup(Path directory) {
         }
     }
 
-    private BackupFault fault(String why) {
-        return new BackupFault("The backup in " + Quote.of(directory) + " cannot be used. " + why);
+    private BackupException fault(String why) {
+        return new BackupException("The backup in " + Messages.of(directory) + " cannot be used. " + why);
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.backups.store;
 
 import io.stretchc.backups.archive.Contents;
-import io.stretchc.backups.archive.DamagedArchive;
+import io.stretchc.backups.archive.DamagedArchiveException;
 import io.stretchc.backups.codec.BackupCodec;
 import io.stretchc.backups.codec.BackupFile;
 import io.stretchc.backups.codec.StreamLook;
@@ -70,27 +70,27 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
      *
      * @param progress receives the number of unpacked bytes of messages that have arrived since its last call
      */
-    public Outcome take(Target target, LongConsumer progress) throws QueryFault, BackupFault {
+    public Outcome take(Target target, LongConsumer progress) throws QueryFault, BackupException {
         String last = "";
         for (int i = 0; i < TRIES; i++) {
             try {
                 return once(target, i, progress);
-            } catch (TransferFault e) {
+            } catch (TransferException e) {
                 last = String.valueOf(e.getMessage());
                 if (!e.passing()) {
                     break;
                 }
-            } catch (DamagedArchive e) {
+            } catch (DamagedArchiveException e) {
                 last = "the archive " + e.getMessage();
             } catch (IOException e) {
-                throw new BackupFault("The disk is full or cannot be written to.");
+                throw new BackupException("The disk is full or cannot be written to.");
             }
         }
         return new Outcome.Failed(last);
     }
 
     private Outcome once(Target target, int failedAttempts, LongConsumer progress)
-            throws QueryFault, TransferFault, BackupFault, DamagedArchive, IOException {
+            throws QueryFault, TransferException, BackupException, DamagedArchiveException, IOException {
         Optional<StreamLook.Seen> seen = seen(target);
         Optional<BackupManifest> former = directory.whole(target.account(), target.stream());
         if (former.isPresent()
@@ -115,7 +115,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
             archive = arrival.end();
         }
         BackupFile file = BackupFile.read(answer)
-                .orElseThrow(() -> new TransferFault(false, "the server gave an unknown answer"));
+                .orElseThrow(() -> new TransferException(false, "the server gave an unknown answer"));
         Contents contents = archive.contents();
         Files.move(fresh.resolve(ARRIVING), fresh.resolve(contents.format().file()));
         String text = file.text();

@@ -30,7 +30,7 @@ public interface Transfer extends AutoCloseable {
      * @return the server's answer to the request
      */
     String snapshot(String stream, Scope scope, int chunk, int window, Duration quiet, Sink sink)
-            throws TransferFault, IOException;
+            throws TransferException, IOException;
 
     /**
      * Restores an archive ({@code STREAM.RESTORE}).
@@ -39,7 +39,8 @@ public interface Transfer extends AutoCloseable {
      * @param patience how long the server may take to unpack the archive after the last piece
      * @return the server's last answer
      */
-    String restore(String stream, String request, Duration patience, Source source) throws TransferFault, IOException;
+    String restore(String stream, String request, Duration patience, Source source)
+            throws TransferException, IOException;
 
     @Override
     void close();

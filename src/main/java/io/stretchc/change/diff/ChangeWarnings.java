@@ -9,7 +9,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteLogin;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownReleases;
@@ -86,7 +86,7 @@ final class ChangeWarnings {
         if (!shorter.isEmpty()) {
             add(Warning.Kind.LIMITS, """
                     nats-server deletes the messages that are beyond the new limits of %s, as soon as the change is
-                    applied. `stretchc backup` keeps them.""", Quote.all(shorter));
+                    applied. `stretchc backup` keeps them.""", Messages.all(shorter));
         }
     }
 
@@ -119,7 +119,7 @@ final class ChangeWarnings {
         ServerVersion version = before.backbone().version();
         ServerVersion to = after.backbone().version();
         if (version != null && to != null && !version.equals(to)) {
-            String how = Upgrades.isUpgrade(version, to) ? upgrade(version, to) : Quote.joined("""
+            String how = Upgrades.isUpgrade(version, to) ? upgrade(version, to) : Messages.joined("""
                     Servers of an older release do not serve streams and consumers with settings that only the newer one
                     has, so restart one first, and look at its streams.""");
             add(Warning.Kind.RELEASE, """
@@ -135,13 +135,13 @@ final class ChangeWarnings {
             return first;
         }
         String harm = Upgrades.harm(from, to).orElseThrow();
-        return Quote.text("""
+        return Messages.text("""
                 %s All servers run %s in between: %s and %s must not run side by side, since %s.
                 """, first, path.get(0), from, to, harm);
     }
 
     private static String named(String value) {
-        return value.isEmpty() ? "none" : Quote.of(value);
+        return value.isEmpty() ? "none" : Messages.of(value);
     }
 
     private void members(List<ServerChange> servers) {
@@ -239,11 +239,11 @@ final class ChangeWarnings {
                     .forEach(c ->
                             lowered.computeIfAbsent(c, k -> new ArrayList<>()).add(server.name()));
         }
-        lowered.forEach((c, names) -> shrinks(c, " on " + Quote.all(names)));
+        lowered.forEach((c, names) -> shrinks(c, " on " + Messages.all(names)));
         accounts.forEach(a -> a.settings().stream()
                 .map(Judged::change)
                 .filter(ChangeWarnings::shrinks)
-                .forEach(c -> shrinks(c, " in " + Quote.of(a.cluster()))));
+                .forEach(c -> shrinks(c, " in " + Messages.of(a.cluster()))));
     }
 
     private static boolean shrinks(SettingChange change) {

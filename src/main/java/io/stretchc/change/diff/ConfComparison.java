@@ -8,7 +8,7 @@ import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Place;
 import io.stretchc.compiler.conf.ConfBlock.Unset;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfMeaning;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.imported.ServerConf;
@@ -138,7 +138,7 @@ public final class ConfComparison {
     static ConfBlock compiled(ConfReader reader, ClusterModel cluster, ServerModel server, String text) {
         try {
             return addressed(ConfMeaning.of(reader.read(cluster.directory() + "/" + server.file(), text)), cluster);
-        } catch (ConfFault e) {
+        } catch (ConfException e) {
             throw new IllegalStateException("a compiled configuration cannot be read", e);
         }
     }

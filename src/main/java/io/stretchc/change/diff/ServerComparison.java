@@ -12,7 +12,7 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ReloadTable;
@@ -132,7 +132,7 @@ final class ServerComparison {
         HostPort address = now.client();
         for (ServerModel s : gone) {
             if (address.equals(s.client())) {
-                return new Former(s.name(), true, "both have the address " + Quote.of(address));
+                return new Former(s.name(), true, "both have the address " + Messages.of(address));
             }
         }
         List<ServerModel> here =
@@ -144,7 +144,7 @@ final class ServerComparison {
         if (here.size() != 1 || joining != 1 || now.site() == null) {
             return null;
         }
-        String why = "one server of the site " + Quote.of(now.site()) + " goes, and one comes";
+        String why = "one server of the site " + Messages.of(now.site()) + " goes, and one comes";
         return new Former(here.get(0).name(), false, why);
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.compiler.compile.SettingChange.How;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.template.PackagedText;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -68,6 +68,6 @@ enum StreamTransition {
 
     /** What it does to the streams of these servers or accounts. */
     StreamsAtRisk of(Collection<?> who) {
-        return new StreamsAtRisk(effect.replace("{}", Quote.all(who)), wayOut);
+        return new StreamsAtRisk(effect.replace("{}", Messages.all(who)), wayOut);
     }
 }

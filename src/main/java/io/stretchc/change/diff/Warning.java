@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.Optional;
 import java.util.SortedSet;
 
@@ -16,10 +16,10 @@ import java.util.SortedSet;
 public record Warning(
         @JsonProperty("kind") Kind kind,
         @JsonProperty("text") String text) {
-    /** A warning with values in its places, as in {@link Quote#text}. */
+    /** A warning with values in its places, as in {@link Messages#text}. */
     @FormatMethod
     static Warning of(Kind kind, @FormatString String text, Object... values) {
-        return new Warning(kind, Quote.text(text, values));
+        return new Warning(kind, Messages.text(text, values));
     }
 
     /** Names the files with secrets that servers read only after a change; empty if there are none. */

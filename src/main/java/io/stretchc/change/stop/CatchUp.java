@@ -5,7 +5,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.Attendance;
+import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public record CatchUp(
         @JsonProperty("missing_entries") long missing) {
     /** How far the servers are in this look. */
     public static CatchUp of(ResolvedTopology topology, ClusterSnapshot seen, Collection<ServerName> servers) {
-        var who = new Attendance(topology.backbone(), seen);
+        var who = new MembershipView(topology.backbone(), seen);
         List<Member> voters = seen.meta().members();
         List<ServerName> silent =
                 servers.stream().filter(s -> who.server(s).isEmpty()).toList();

@@ -9,13 +9,13 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.Attendance;
+import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.release.Quorum;
 import java.util.Collection;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public record StopCheck(
         ResolvedTopology topology,
         ClusterSnapshot seen,
-        Attendance who,
+        MembershipView who,
         boolean singles,
         NavigableSet<Obstacle> found) {
     /**
@@ -50,7 +50,7 @@ public record StopCheck(
      */
     public static List<Obstacle> of(
             ResolvedTopology topology, ClusterSnapshot seen, Collection<ServerName> servers, boolean singles) {
-        var who = new Attendance(topology.backbone(), seen);
+        var who = new MembershipView(topology.backbone(), seen);
         var check = new StopCheck(topology, seen, who, singles, ordered());
         check.all(new LinkedHashSet<>(servers));
         return List.copyOf(check.found);
@@ -94,9 +94,9 @@ public record StopCheck(
     }
 
     private void stream(StreamState stream, Set<ServerName> stopping) {
-        String id = Quote.plain(stream.account()) + "/" + Quote.plain(stream.name());
+        String id = Messages.plain(stream.account()) + "/" + Messages.plain(stream.name());
         String subject = "stream " + id;
-        String name = "The stream " + Quote.of(stream.name()) + " of " + Quote.of(stream.account());
+        String name = "The stream " + Messages.of(stream.name()) + " of " + Messages.of(stream.account());
         int wanted = stream.config().replicas();
         int has = stream.members().size();
         if (has > 0 && wanted > 0 && has != wanted) {
@@ -118,8 +118,8 @@ public record StopCheck(
             List<Member> members = consumer.members();
             if (consumer.durable() && touches(members, stopping)) {
                 String whose =
-                        "The consumer " + Quote.of(consumer.name()) + " of the stream " + Quote.of(stream.name());
-                String which = "consumer " + id + "/" + Quote.plain(consumer.name());
+                        "The consumer " + Messages.of(consumer.name()) + " of the stream " + Messages.of(stream.name());
+                String which = "consumer " + id + "/" + Messages.plain(consumer.name());
                 group(which, whose, members, members.size(), stopping, consumer.now() != null);
             }
         }
@@ -155,7 +155,7 @@ public record StopCheck(
                     %s would keep %s of %s members that keep up, but needs %s.""", name, current, size, needed);
         } else {
             for (Member m : members.stream().filter(who::lags).toList()) {
-                String where = subject + " on " + Quote.plain(m.label());
+                String where = subject + " on " + Messages.plain(m.label());
                 add(Kind.NOT_CURRENT, where, """
                         %s is catching up on `%s`: %s entries are missing.""", name, m.label(), m.now().lag());
             }
@@ -174,7 +174,7 @@ public record StopCheck(
                         .anyMatch(s -> !stopping.contains(s.name())
                                 && who.server(s.name()).isPresent());
                 if (cut && !left) {
-                    add(Kind.NO_ADDRESS, "leaf cluster " + Quote.plain(leaf.name()), """
+                    add(Kind.NO_ADDRESS, "leaf cluster " + Messages.plain(leaf.name()), """
                             The leaf cluster `%s` would have no server of this cluster left to connect to.
                             """, leaf.name());
                 }
@@ -189,6 +189,6 @@ public record StopCheck(
 
     @FormatMethod
     private void add(Kind kind, String subject, @FormatString String text, Object... values) {
-        found.add(new Obstacle(kind, subject, Quote.text(text, values)));
+        found.add(new Obstacle(kind, subject, Messages.text(text, values)));
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.change.survival;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -68,7 +68,7 @@ public record ForeseenRecovery(
                 ? AfterLoss.declared(topology, java.util.Objects.requireNonNull(version), loss.servers())
                 : AfterLoss.observed(observed, loss.servers());
         SiteName lost = loss.name();
-        ResolvedTopology there = LostTogether.in(topology, lost);
+        ResolvedTopology there = FailureScope.in(topology, lost);
         return Optional.of(
                 Planner.plan(new PlanInput(there, source, after, "sha256:foreseen", null), new Scenario.Recover(lost)));
     }

@@ -1,7 +1,7 @@
 package io.stretchc.change.survival;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -33,7 +33,7 @@ public record LossCase(
 
     /** The name that `plan recover --lost` gives it. */
     public SiteName name() {
-        return LostTogether.named(Stream.concat(
+        return FailureScope.named(Stream.concat(
                         sites.stream().map(SiteName::text), single.stream().map(ServerName::text))
                 .toList());
     }

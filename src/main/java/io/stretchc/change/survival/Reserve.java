@@ -5,7 +5,7 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.Attendance;
+import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -30,7 +30,7 @@ import java.util.TreeSet;
 public record Reserve(OptionalInt streams, SortedMap<SiteName, Boolean> sites) {
     /** A group with several members, and those that work. */
     private record Living(int size, List<ServerName> working) {
-        static Living of(Attendance who, int size, List<Member> members, boolean led) {
+        static Living of(MembershipView who, int size, List<Member> members, boolean led) {
             return new Living(
                     members.isEmpty() ? 0 : size,
                     members.stream()
@@ -39,7 +39,7 @@ public record Reserve(OptionalInt streams, SortedMap<SiteName, Boolean> sites) {
                             .toList());
         }
 
-        static Living of(Attendance who, StreamState stream) {
+        static Living of(MembershipView who, StreamState stream) {
             return of(
                     who, stream.members().size(), stream.members(), stream.now().leader() != null);
         }
@@ -50,7 +50,7 @@ public record Reserve(OptionalInt streams, SortedMap<SiteName, Boolean> sites) {
     }
 
     /** Without a leader, snapshots of earlier releases do not have the members of the meta group: then they are those of the topology. */
-    private static Living meta(ResolvedTopology topology, Attendance who, MetaGroup meta) {
+    private static Living meta(ResolvedTopology topology, MembershipView who, MetaGroup meta) {
         List<ServerName> voters = ServerModel.names(topology.backbone().voters());
         return meta.members().isEmpty()
                 ? new Living(
@@ -61,7 +61,7 @@ public record Reserve(OptionalInt streams, SortedMap<SiteName, Boolean> sites) {
 
     /** The reserve of an observed cluster. As for {@code ok-to-stop}, only members count that answer and keep up. */
     public static Reserve of(ResolvedTopology topology, ClusterSnapshot seen) {
-        var who = new Attendance(topology.backbone(), seen);
+        var who = new MembershipView(topology.backbone(), seen);
         List<Living> streams = seen.streams().stream()
                 .map(s -> Living.of(who, s))
                 .filter(g -> g.size() > 1)

@@ -48,9 +48,10 @@ public final class SnapshotCodec {
 
     /** Writes a snapshot as UTF-8, with the checksum of the text at its end, and leaves the stream open. */
     public void write(ClusterSnapshot snapshot, OutputStream out) throws IOException {
-        Checksum checksum = Sealed.fresh();
+        Checksum checksum = ChecksumInputStream.fresh();
         write(snapshot, fingerprint(snapshot), new CheckedOutputStream(out, checksum));
-        out.write((",\n\"checksum\":\"" + Sealed.text(checksum) + "\"\n}\n").getBytes(StandardCharsets.UTF_8));
+        out.write((",\n\"checksum\":\"" + ChecksumInputStream.text(checksum) + "\"\n}\n")
+                .getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -137,7 +138,7 @@ public final class SnapshotCodec {
     /** The same. */
     public Reading read(InputStream in, long limit) {
         var bounded = new BoundedInput(in, limit, () -> new IOException("too large"));
-        var sealed = new Sealed(bounded);
+        var sealed = new ChecksumInputStream(bounded);
         try (JsonParser parser = JsonText.FACTORY.createParser(new BufferedInputStream(sealed, PIECE))) {
             Map<String, Object> fields = fields(parser);
             var snapshot = (ClusterSnapshot) SNAPSHOT.read(fields);

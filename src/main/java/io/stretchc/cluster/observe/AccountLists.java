@@ -3,7 +3,7 @@ package io.stretchc.cluster.observe;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.observe.JetStreamList.Unlisted;
 import io.stretchc.cluster.snapshot.Gap;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class AccountLists {
      * @param led whether a server claims to be the meta leader. Without a leader nobody answers, and every second of
      * waiting would prolong the outage
      */
-    AccountLists(SortedMap<String, ClusterQuery> accounts, Patience patience, boolean led) {
+    AccountLists(SortedMap<String, ClusterQuery> accounts, Timeouts patience, boolean led) {
         this.accounts = accounts;
         this.answer = led || patience.answer().compareTo(LEADERLESS) < 0 ? patience.answer() : LEADERLESS;
         this.longest = patience.server();
@@ -171,7 +171,7 @@ final class AccountLists {
         if (unknown > 0) {
             gaps.add(new Gap(
                     "account " + account,
-                    "the consumers of " + Quote.count(unknown, "stream")
+                    "the consumers of " + Messages.count(unknown, "stream")
                             + " with a silent replica could not be listed, so those without a copy on an answering"
                             + " server cannot be seen"));
         }

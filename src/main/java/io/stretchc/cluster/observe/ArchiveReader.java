@@ -8,8 +8,8 @@ import io.stretchc.cluster.observe.JetStreamReader.Seen;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.language.diag.Fault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.system.BoundedInput;
 import io.stretchc.platform.system.InputFile;
@@ -76,7 +76,7 @@ public final class ArchiveReader {
      * Reads an archive. If it contains several clusters, the expected one is taken, or else that of the server to which
      * the archiver was connected.
      */
-    public static ClusterSnapshot read(Path file, Expected expected) throws Fault {
+    public static ClusterSnapshot read(Path file, Expected expected) throws StretchcException {
         String why = "";
         try {
             InputFile.check(file);
@@ -84,14 +84,15 @@ public final class ArchiveReader {
                 return new ArchiveReader(zip, Files.size(file)).snapshot(expected);
             }
         } catch (ZipException e) {
-            throw new Fault(Fault.Kind.INVALID, Quote.text("""
+            throw new StretchcException(StretchcException.Kind.INVALID, Messages.text("""
                     The archive `%s` is not a zip file, or is damaged; create it again with `nats audit gather`.""", file));
         } catch (InputFile.Unreadable | Odd e) {
             why = ": " + e.getMessage();
         } catch (IOException | IllegalArgumentException e) {
             // Java's own words help nobody
         }
-        throw new Fault(Fault.Kind.INVALID, "The archive " + Quote.of(file) + " cannot be read" + why + ".");
+        throw new StretchcException(
+                StretchcException.Kind.INVALID, "The archive " + Messages.of(file) + " cannot be read" + why + ".");
     }
 
     private ClusterSnapshot snapshot(Expected expected) throws IOException {
@@ -215,21 +216,21 @@ public final class ArchiveReader {
 
     private JsonNode tree(String path, long largest) throws IOException {
         try (InputStream in = new BoundedInput(
-                open(path), largest, () -> new Odd(Quote.of(path) + " in it is larger than such an answer"))) {
+                open(path), largest, () -> new Odd(Messages.of(path) + " in it is larger than such an answer"))) {
             JsonNode tree = JSON.readTree(in);
             if (tree == null || !tree.isObject()) {
-                throw new Odd(Quote.of(path) + " in it is not a JSON object");
+                throw new Odd(Messages.of(path) + " in it is not a JSON object");
             }
             return tree;
         } catch (JsonProcessingException e) {
-            throw new Odd(Quote.of(path) + " in it is not JSON, or is cut off");
+            throw new Odd(Messages.of(path) + " in it is not JSON, or is cut off");
         }
     }
 
     private InputStream open(String path) throws IOException {
         ZipEntry entry = zip.getEntry(path);
         if (entry == null) {
-            throw new Odd(Quote.of(path) + " is missing in it");
+            throw new Odd(Messages.of(path) + " is missing in it");
         }
         return new BoundedInput(zip.getInputStream(entry), left, ArchiveReader::bomb);
     }

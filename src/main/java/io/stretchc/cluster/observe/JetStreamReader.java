@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 record JetStreamReader(
         ClusterQuery system,
-        Patience patience,
+        Timeouts patience,
         InstantSource clock,
         boolean configurations,
         String cluster,

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * every look. It keeps up if it soon has what its leader had at the first look. This looks again, at most three times and
  * within a second, at the servers of groups with a member that was behind, and only at what they have.
  */
-record LaterLook(ClusterQuery system, Patience patience) {
+record LaterLook(ClusterQuery system, Timeouts patience) {
     /** The pauses before the looks: entries need time to travel. */
     private static final List<Duration> PAUSES =
             List.of(Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofMillis(500));

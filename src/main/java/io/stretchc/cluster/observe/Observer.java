@@ -9,7 +9,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonText;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +41,7 @@ public final class Observer {
     private final SortedMap<String, ClusterQuery> accounts;
     private final InstantSource clock;
     private boolean configurations = true;
-    private Patience patience;
+    private Timeouts patience;
 
     /**
      * An observer.
@@ -50,7 +50,7 @@ public final class Observer {
      * @param accounts connections to other accounts, by name
      */
     public Observer(
-            ClusterQuery system, SortedMap<String, ClusterQuery> accounts, Patience patience, InstantSource clock) {
+            ClusterQuery system, SortedMap<String, ClusterQuery> accounts, Timeouts patience, InstantSource clock) {
         this.system = system;
         this.accounts = new TreeMap<>(accounts);
         this.patience = patience;
@@ -168,7 +168,7 @@ public final class Observer {
             String name = door.name().isEmpty() ? door.id() : door.name();
             gaps.add(new Gap(
                     "server " + name,
-                    "it accepts connections and claims to be in cluster " + Quote.of(door.cluster())
+                    "it accepts connections and claims to be in cluster " + Messages.of(door.cluster())
                             + ", but does not answer through the cluster that was asked"));
             JsonNode server = JsonNodeFactory.instance
                     .objectNode()
@@ -195,7 +195,7 @@ public final class Observer {
         String account = reply.tree().path("data").path("account").asText("");
         return QueryFault.login((account.isEmpty()
                         ? "No server answers: the login is not to the system account."
-                        : "The login is to the account " + Quote.of(account)
+                        : "The login is to the account " + Messages.of(account)
                                 + ", where no server answers system requests.")
                 + " Observing a cluster requires a login to its system account. If this one comes from"
                 + " `NATS_USER` in your environment, unset it.");

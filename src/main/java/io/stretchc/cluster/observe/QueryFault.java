@@ -1,9 +1,9 @@
 package io.stretchc.cluster.observe;
 
-import io.stretchc.language.diag.Fault;
+import io.stretchc.language.diag.StretchcException;
 
 /** The cluster could not be asked. The message is a sentence for the operator, without secrets. */
-public final class QueryFault extends Fault {
+public final class QueryFault extends StretchcException {
     private final Reason reason;
 
     /** A fault whose message also says what to do. */

@@ -3,7 +3,7 @@ package io.stretchc.cluster.snapshot;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
@@ -109,14 +109,16 @@ public record Census(
     public String neighbours() {
         return connected.isEmpty()
                 ? ""
-                : "The login also reaches " + named(connected) + ". This is about " + Quote.of(cluster) + " only.";
+                : "The login also reaches " + named(connected) + ". This is about " + Messages.of(cluster) + " only.";
     }
 
     private static String named(List<String> clusters) {
         return String.join(
                 ", ",
                 clusters.stream()
-                        .map(c -> c.isEmpty() ? "servers outside any cluster" : "servers of the cluster " + Quote.of(c))
+                        .map(c -> c.isEmpty()
+                                ? "servers outside any cluster"
+                                : "servers of the cluster " + Messages.of(c))
                         .toList());
     }
 
@@ -124,15 +126,16 @@ public record Census(
     public String otherClusters() {
         String others = named(foreign);
         if (!versions.isEmpty()) {
-            return Quote.text("The addresses lead to more than one cluster: to `%s`, and also to %s.", cluster, others);
+            return Messages.text(
+                    "The addresses lead to more than one cluster: to `%s`, and also to %s.", cluster, others);
         }
-        String joins = Quote.text("""
+        String joins = Messages.text("""
                 If one of them is to become part of the cluster: `stretchc plan converge` says what becomes of its
                 streams.""");
-        String renamed = Quote.text("""
+        String renamed = Messages.text("""
                 If you renamed the cluster in the topology, change the name back: a running cluster must keep its
                 name.""");
-        return Quote.text(
+        return Messages.text(
                 "No server of the cluster `%s` answers, only %s. %s",
                 cluster, others, foreign.equals(List.of("")) ? joins : renamed);
     }

@@ -2,7 +2,7 @@ package io.stretchc.cluster.snapshot;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,8 +43,8 @@ public final class Contradiction {
     private record Group(StreamState stream, @Nullable ConsumerState consumer) {
         @Override
         public String toString() {
-            return (consumer == null ? "" : "the consumer " + Quote.of(consumer.name()) + " of ") + "the stream "
-                    + Quote.of(stream.name()) + " of " + Quote.of(stream.account());
+            return (consumer == null ? "" : "the consumer " + Messages.of(consumer.name()) + " of ") + "the stream "
+                    + Messages.of(stream.name()) + " of " + Messages.of(stream.account());
         }
     }
 
@@ -57,7 +57,7 @@ public final class Contradiction {
     @FormatMethod
     private void claim(boolean holds, @FormatString String otherwise, @Nullable Object... values) {
         if (!holds && found == null) {
-            found = Quote.text(otherwise, values);
+            found = Messages.text(otherwise, values);
         }
     }
 

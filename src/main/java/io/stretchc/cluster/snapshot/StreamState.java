@@ -1,7 +1,7 @@
 package io.stretchc.cluster.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import java.time.Duration;
@@ -210,12 +210,12 @@ public record StreamState(
 
         /** Its state as a sentence about the stream that copies from it. */
         public String sentence() {
-            String answer = error == null ? "" : " Its answer was: " + Quote.of(error) + ".";
+            String answer = error == null ? "" : " Its answer was: " + Messages.of(error) + ".";
             if (!silent()) {
-                return Quote.text("The stream `%s` has %s messages that were not copied yet.%s", name, lag, answer);
+                return Messages.text("The stream `%s` has %s messages that were not copied yet.%s", name, lag, answer);
             }
             String since = heard == null ? "yet" : "for " + heard.toSeconds() + " s";
-            return Quote.text("""
+            return Messages.text("""
                     The stream copies from `%s`, but its leader has not heard of it %s.%s""", name, since, answer);
         }
     }

@@ -4,7 +4,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import java.time.Instant;
@@ -83,7 +83,7 @@ public final class BootCheck {
                 .or(this::incomplete)
                 .or(() -> inAnyPartition(this::siteKeptRunning))
                 .or(() -> inAnyPartition(this::confirmedByLeader))
-                .orElseGet(() -> new Decision(Outcome.WAIT, Quote.text("""
+                .orElseGet(() -> new Decision(Outcome.WAIT, Messages.text("""
                         Its site may have been declared lost: no member that outlasted it is reachable in its site, and
                         no meta leader rules out a failover.""")));
     }
@@ -106,7 +106,7 @@ public final class BootCheck {
         return partition
                 .metaLeader()
                 .filter(leader -> !partition.snapshot().meta().counts(candidate.name()))
-                .map(leader -> new Decision(Outcome.FENCED, Quote.text("""
+                .map(leader -> new Decision(Outcome.FENCED, Messages.text("""
                         It was removed from the cluster: the meta leader `%s` does not list it as a member.""", leader)));
     }
 
@@ -115,7 +115,7 @@ public final class BootCheck {
         return partition.servers().stream()
                 .filter(s -> !standby && standbys.isStandIn(s) && inSameSite(s.name()) && !outlastedCandidate(s))
                 .findFirst()
-                .map(s -> new Decision(Outcome.FENCED, Quote.text("""
+                .map(s -> new Decision(Outcome.FENCED, Messages.text("""
                         Its site was declared lost while it was down: a stand-in is running for `%s`.""", s.name())));
     }
 
@@ -134,8 +134,8 @@ public final class BootCheck {
         }
         return survey.unqueried().stream()
                 .findFirst()
-                .flatMap(s ->
-                        waitBecause(Quote.text("`%s` is running, but could not be queried. %s", s.name(), s.reason())));
+                .flatMap(s -> waitBecause(
+                        Messages.text("`%s` is running, but could not be queried. %s", s.name(), s.reason())));
     }
 
     private Optional<Decision> siteKeptRunning(Partition partition) {
@@ -146,7 +146,7 @@ public final class BootCheck {
                 .filter(s -> s.jetstream() == ServerState.JetStream.ENABLED)
                 .filter(s -> isNeighbour(s) && outlastedCandidate(s))
                 .findFirst()
-                .map(s -> new Decision(Outcome.START, Quote.text("""
+                .map(s -> new Decision(Outcome.START, Messages.text("""
                         It is still a member, and `%s` kept running while it was down.""", s.name())));
     }
 
@@ -160,7 +160,7 @@ public final class BootCheck {
         return partition
                 .metaLeader()
                 .filter(leader -> !failoverVisible(partition) && !otherSiteMayHaveFailedOver(partition))
-                .map(leader -> new Decision(Outcome.START, Quote.text("""
+                .map(leader -> new Decision(Outcome.START, Messages.text("""
                         The meta leader `%s` has a quorum and lists it as a member.""", leader)));
     }
 
@@ -170,7 +170,8 @@ public final class BootCheck {
             return false;
         }
         ClusterSnapshot seen = partition.snapshot();
-        Stream<ServerModel> voters = Generations.of(survey.topology(), seen).topology().backbone().voters().stream();
+        Stream<ServerModel> voters =
+                ReplacementResolver.of(survey.topology(), seen).topology().backbone().voters().stream();
         return partition.servers().stream().anyMatch(s -> standbys.isArbiter(s) && !outlastedCandidate(s))
                 || voters.anyMatch(s -> inSameSite(s.name()) && !seen.meta().counts(s.name()));
     }

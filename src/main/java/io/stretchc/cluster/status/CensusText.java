@@ -1,7 +1,7 @@
 package io.stretchc.cluster.status;
 
 import io.stretchc.cluster.snapshot.Census;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
@@ -20,7 +20,7 @@ public final class CensusText {
 
     /** Says that servers run but did not tell everything, and why that may be. */
     public static String unheard(List<ServerName> servers) {
-        return Quote.all(servers) + (servers.size() == 1 ? " runs, but has" : " run, but have")
+        return Messages.all(servers) + (servers.size() == 1 ? " runs, but has" : " run, but have")
                 + " not told everything: most often, the link from here is slow or busy.";
     }
 
@@ -47,14 +47,14 @@ public final class CensusText {
             all.add(tooOld(old));
         }
         if (census.mixedVersions()) {
-            all.add("The servers run different versions: " + Quote.all(census.versions()) + ".");
+            all.add("The servers run different versions: " + Messages.all(census.versions()) + ".");
         }
         return all;
     }
 
     private static void add(List<String> all, List<?> names, String text) {
         if (!names.isEmpty()) {
-            all.add(text + Quote.all(names) + ".");
+            all.add(text + Messages.all(names) + ".");
         }
     }
 }

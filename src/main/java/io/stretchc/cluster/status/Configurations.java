@@ -3,7 +3,7 @@ package io.stretchc.cluster.status;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.Map;
@@ -45,13 +45,13 @@ public record Configurations(
             return Optional.empty();
         }
         if (names != null && !names.isEmpty()) {
-            return Optional.of(Quote.text("""
+            return Optional.of(Messages.text("""
                     These settings differ from the compiled configuration `%s`: %s.""", model.file(), names));
         }
         if (runs == null || compiled == null || (whole && names != null)) {
             return Optional.empty();
         }
-        return Optional.of(Quote.text(
+        return Optional.of(Messages.text(
                 "The server runs the configuration %s, but the compiled one is %s (`%s`).%s",
                 shortened(runs),
                 shortened(compiled),
@@ -63,6 +63,6 @@ public record Configurations(
     }
 
     private static String shortened(String digest) {
-        return Quote.plain(digest.length() > 19 ? digest.substring(0, 19) : digest);
+        return Messages.plain(digest.length() > 19 ? digest.substring(0, 19) : digest);
     }
 }

@@ -13,7 +13,7 @@ import static io.stretchc.cluster.status.ProblemKind.CONSUMER_OVERTAKEN;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ final class ConsumerChecks {
 
     private ConsumerChecks() {}
 
-    static void intact(Evidence e, StreamState stream, Findings f) {
+    static void intact(CheckContext e, StreamState stream, Findings f) {
         boolean led = stream.now().leader() != null;
         List<ConsumerState> all =
                 stream.consumers().stream().filter(ConsumerState::counts).toList();
@@ -55,8 +55,8 @@ final class ConsumerChecks {
         all.stream().filter(c -> led && !away.contains(c)).forEach(c -> whole(e, stream, c, f));
     }
 
-    private static void whole(Evidence e, StreamState stream, ConsumerState consumer, Findings f) {
-        String name = Quote.of(consumer.name());
+    private static void whole(CheckContext e, StreamState stream, ConsumerState consumer, Findings f) {
+        String name = Messages.of(consumer.name());
         List<Member> members = consumer.members();
         ConsumerState.Now now = consumer.now();
         if (now == null) {
@@ -96,7 +96,7 @@ final class ConsumerChecks {
             f.consumer(IV210, stream, consumer, """
                     %s has read up to %s, but the stream ends at %s.""", name, read, last);
         } else if (read > last) {
-            f.unknown(IV210, Evidence.subject(stream, consumer), """
+            f.unknown(IV210, CheckContext.subject(stream, consumer), """
                     %s has read up to %s, but the stream ends at %s, which can be normal while messages
                     arrive.""", name, read, last);
         }
@@ -132,7 +132,7 @@ final class ConsumerChecks {
             if (was.durable() && is.isEmpty()) {
                 f.consumer(IV301, before, was, "`%s` existed before and no longer exists.", was.name());
             } else if (was.durable() && then != null && floor == null) {
-                f.unknown(IV303, Evidence.subject(before, was), """
+                f.unknown(IV303, CheckContext.subject(before, was), """
                         `%s` has no leader to report its ack floor, which was %s.""", was.name(), then.ackFloor());
             } else if (was.durable() && then != null && floor != null && floor.ackFloor() < then.ackFloor()) {
                 f.consumer(IV303, before, was, """

@@ -16,7 +16,7 @@ import static io.stretchc.cluster.status.ProblemKind.WENT_BACK;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Copy;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +31,7 @@ final class CopyChecks {
      * Compares the copies of a stream. Servers are asked one after the other, so the copies of a stream that receives
      * messages can differ at any time. Copies are only called different if none of them changed between two observations.
      */
-    static void alike(Evidence e, StreamState stream, Findings f) {
+    static void alike(CheckContext e, StreamState stream, Findings f) {
         Optional<Copy> ahead = stream.ahead();
         if (ahead.isPresent()) {
             Copy leads = stream.copy(stream.now().leader()).orElseThrow();
@@ -52,34 +52,35 @@ final class CopyChecks {
             return;
         }
         String what = copies.stream()
-                .map(c -> Quote.of(c.server()) + " has " + held(c))
+                .map(c -> Messages.of(c.server()) + " has " + held(c))
                 .collect(Collectors.joining("; "));
         if (e.quiet(stream)) {
             f.stream(IV209, COPIES_DIFFER, stream, current, """
                     The current replicas differ although none of them changes: %s.""", what);
         } else {
-            f.unknown(IV209, Evidence.subject(stream), """
+            f.unknown(IV209, CheckContext.subject(stream), """
                     The replicas differ, which is normal while messages arrive; look again when none arrive:
                     %s.""", what);
         }
     }
 
     private static String upTo(Copy copy) {
-        return Quote.count(copy.messages(), "message") + " up to sequence " + copy.lastSequence();
+        return Messages.count(copy.messages(), "message") + " up to sequence " + copy.lastSequence();
     }
 
     /** Copies with the same text are equal. An empty stream has no first message: 2.9.25 reports 0 or 1 for it. */
     private static String held(Copy copy) {
         return copy.messages() == 0
                 ? "no message, last sequence " + copy.lastSequence()
-                : Quote.count(copy.messages(), "message") + ", " + copy.firstSequence() + " to " + copy.lastSequence();
+                : Messages.count(copy.messages(), "message") + ", " + copy.firstSequence() + " to "
+                        + copy.lastSequence();
     }
 
     /**
      * Finds streams that copy nothing, although their origin has a leader. Only another leader makes them ask it again, and one
      * that has a single replica gets another leader only with more replicas.
      */
-    static void origins(Evidence e, StreamState stream, Findings f) {
+    static void origins(CheckContext e, StreamState stream, Findings f) {
         boolean single = stream.members().size() == 1;
         String name = ShownWord.of(stream.name());
         String edit = ", run `nats stream edit --replicas=3 " + name + "`, and when the stream has them, `nats stream"
@@ -101,7 +102,7 @@ final class CopyChecks {
      * Finds mirrors that end after their origin: it was restored from an older copy, or created anew, and nothing is copied until it
      * has passed the mirror. While messages arrive, a mirror that is asked later seems to be some ahead.
      */
-    static void beyond(Evidence e, StreamState stream, Findings f) {
+    static void beyond(CheckContext e, StreamState stream, Findings f) {
         StreamState origin = stream.config()
                 .mirror()
                 .filter(n -> !stream.config().json().contains("\"external\""))
@@ -125,11 +126,11 @@ final class CopyChecks {
     }
 
     /** Compares with an earlier snapshot. The fullest copy may be among those that were not told. */
-    static void since(Evidence e, Findings f) {
+    static void since(CheckContext e, Findings f) {
         for (StreamState before : Objects.requireNonNull(e.since()).streams()) {
             StreamState now = e.now().stream(before.account(), before.name()).orElse(null);
             if (!e.who().unheard(before.members()).isEmpty()) {
-                f.unknown(IV302, Evidence.subject(before), "%sit may have more messages.", e.notTold());
+                f.unknown(IV302, CheckContext.subject(before), "%sit may have more messages.", e.notTold());
             } else if (now == null) {
                 f.stream(IV301, WENT_BACK, before, List.of(), """
                         The stream existed before, and no server reports it now.""");

@@ -51,7 +51,7 @@ public enum Expectation {
     }
 
     /** The expected invariants that are broken, as sentences. */
-    public List<String> broken(Evidence evidence) {
+    public List<String> broken(CheckContext evidence) {
         return Invariants.judge(evidence).stream()
                 .filter(f -> f.verdict() == Verdict.BROKEN && holds.test(f.invariant()))
                 .filter(f -> f.invariant() != IV103 || !MetaChecks.othersAway(evidence))

@@ -5,7 +5,7 @@ import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects what the checks find: each problem once, as {@code status} and as {@code verify} show it. Texts have places for values,
- * as for {@link Quote#text}.
+ * as for {@link Messages#text}.
  */
-record Findings(Evidence evidence, List<Finding> findings, List<Problem> troubles) {
+record Findings(CheckContext evidence, List<Finding> findings, List<Problem> troubles) {
     static final String META = "meta group";
     static final String SERVERS = "servers";
 
-    Findings(Evidence evidence) {
+    Findings(CheckContext evidence) {
         this(evidence, new ArrayList<>(), new ArrayList<>());
     }
 
     /** Members have the names by which people know them. */
     @FormatMethod
     static String text(@FormatString String text, @Nullable Object... values) {
-        return Quote.text(text, Arrays.stream(values).map(Findings::labelled).toArray());
+        return Messages.text(text, Arrays.stream(values).map(Findings::labelled).toArray());
     }
 
     private static @Nullable Object labelled(@Nullable Object value) {
@@ -63,7 +63,7 @@ record Findings(Evidence evidence, List<Finding> findings, List<Problem> trouble
     /** The same problem of several servers, if there are any: their names end the text. */
     void servers(@Nullable Invariant invariant, ProblemKind reason, Collection<ServerName> servers, String text) {
         if (!servers.isEmpty()) {
-            cluster(invariant, reason, SERVERS, servers, "%s %s.", Quote.joined(text), servers);
+            cluster(invariant, reason, SERVERS, servers, "%s %s.", Messages.joined(text), servers);
         }
     }
 
@@ -94,7 +94,7 @@ record Findings(Evidence evidence, List<Finding> findings, List<Problem> trouble
         troubles.add(new Problem(account, stream, reason, sentence, servers));
         if (invariant != null) {
             Verdict verdict = reason.unclear() ? Verdict.UNKNOWN : Verdict.BROKEN;
-            findings.add(new Finding(invariant, Evidence.subject(account, stream), verdict, sentence));
+            findings.add(new Finding(invariant, CheckContext.subject(account, stream), verdict, sentence));
         }
     }
 
@@ -109,13 +109,13 @@ record Findings(Evidence evidence, List<Finding> findings, List<Problem> trouble
         String sentence = text(text, values);
         troubles.add(
                 new Problem(stream.account(), stream.name(), ProblemKind.CONSUMER_NOT_INTACT, sentence, List.of()));
-        findings.add(new Finding(invariant, Evidence.subject(stream, consumer), Verdict.BROKEN, sentence));
+        findings.add(new Finding(invariant, CheckContext.subject(stream, consumer), Verdict.BROKEN, sentence));
     }
 
     /** What follows from another problem of the stream: {@code status} does not say it again. */
     @FormatMethod
     void follows(Invariant invariant, StreamState stream, @FormatString String text, @Nullable Object... values) {
-        findings.add(new Finding(invariant, Evidence.subject(stream), Verdict.BROKEN, text(text, values)));
+        findings.add(new Finding(invariant, CheckContext.subject(stream), Verdict.BROKEN, text(text, values)));
     }
 
     /** What was seen does not suffice for a verdict. */

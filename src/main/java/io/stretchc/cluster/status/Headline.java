@@ -1,10 +1,10 @@
 package io.stretchc.cluster.status;
 
-import static io.stretchc.language.diag.Quote.text;
+import static io.stretchc.language.diag.Messages.text;
 
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ record Headline(Situation at) {
         List<ServerName> silent = at.who().silent();
         long late =
                 at.servers().stream().filter(s -> s.unheard() && !s.answers()).count();
-        String who = silent.isEmpty() || silent.size() > NAMED ? "" : " (not " + Quote.all(silent) + ")";
+        String who = silent.isEmpty() || silent.size() > NAMED ? "" : " (not " + Messages.all(silent) + ")";
         long standIns = reserves().getOrDefault(Role.STAND_IN, List.of()).stream()
                 .filter(n -> at.evidence().cluster().server(n).isPresent())
                 .count();
@@ -132,12 +132,12 @@ record Headline(Situation at) {
                     .filter(n -> !at.who().silent().contains(n))
                     .toList();
             parts.add(text("%s of its %s %s not answer", dead, size, dead == 1 ? "members does" : "members do")
-                    + (away.isEmpty() ? "" : " (" + Quote.all(away) + ")"));
+                    + (away.isEmpty() ? "" : " (" + Messages.all(away) + ")"));
         }
         for (ProblemKind reason : ProblemKind.values()) {
             if (reason.named() && at.has(reason)) {
                 List<ServerName> servers = at.with(reason);
-                parts.add(reason.title() + (servers.isEmpty() ? "" : ": " + Quote.all(servers)));
+                parts.add(reason.title() + (servers.isEmpty() ? "" : ": " + Messages.all(servers)));
             }
         }
         long troubled = at.streamsInTrouble();
@@ -162,15 +162,15 @@ record Headline(Situation at) {
         if (at.streams() > 0 && at.who().unheard().isEmpty() && !at.has(ProblemKind.NO_COPY)) {
             parts.add(clients());
         }
-        reserves().forEach((role, names) -> parts.add("running as " + role.title() + ": " + Quote.all(names)));
+        reserves().forEach((role, names) -> parts.add("running as " + role.title() + ": " + Messages.all(names)));
         if (at.catchingUp() > 0) {
             parts.add("catching up: " + at.catchingUp() + " of " + at.streams() + " streams");
         }
         if (!at.meta().behind().isEmpty()) {
-            parts.add("behind in the meta group: " + Quote.all(at.meta().behind()));
+            parts.add("behind in the meta group: " + Messages.all(at.meta().behind()));
         }
         if (at.has(ProblemKind.EVACUATED)) {
-            parts.add("evacuated: " + Quote.all(at.with(ProblemKind.EVACUATED)));
+            parts.add("evacuated: " + Messages.all(at.with(ProblemKind.EVACUATED)));
         }
         return String.join(", ", parts);
     }
@@ -194,7 +194,9 @@ record Headline(Situation at) {
         return text(
                 """
                 streams can be managed for at most 5 more minutes; %s of %s members answer%s""",
-                at.meta().live(), at.meta().size(), stopped.isEmpty() ? "" : "; still stopped: " + Quote.all(stopped));
+                at.meta().live(),
+                at.meta().size(),
+                stopped.isEmpty() ? "" : "; still stopped: " + Messages.all(stopped));
     }
 
     private String noQuorum() {

@@ -3,7 +3,7 @@ package io.stretchc.cluster.status;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -15,10 +15,10 @@ import java.util.function.BiConsumer;
 public final class Invariants {
     /** Looks at one stream. */
     private interface StreamCheck {
-        void judge(Evidence evidence, StreamState stream, Findings findings);
+        void judge(CheckContext evidence, StreamState stream, Findings findings);
     }
 
-    private static final List<BiConsumer<Evidence, Findings>> CLUSTER = List.of(
+    private static final List<BiConsumer<CheckContext, Findings>> CLUSTER = List.of(
             MetaChecks::judge,
             ServerChecks::present,
             ServerChecks::versions,
@@ -50,7 +50,7 @@ public final class Invariants {
 
     private Invariants() {}
 
-    private static Findings all(Evidence evidence) {
+    private static Findings all(CheckContext evidence) {
         var findings = new Findings(evidence);
         CLUSTER.forEach(c -> c.accept(evidence, findings));
         for (StreamState stream : evidence.now().streams()) {
@@ -70,13 +70,13 @@ public final class Invariants {
     }
 
     /** The problems, the worst first. */
-    public static List<Problem> troubles(Evidence evidence) {
+    public static List<Problem> troubles(CheckContext evidence) {
         return all(evidence).troubles().stream().distinct().sorted().toList();
     }
 
     /** Returns whether something is broken about which {@code status} knows more: one look shows it, and a plan can mend it. */
     public static boolean needPlan(ResolvedTopology topology, ClusterSnapshot seen) {
-        return judge(new Evidence(topology, seen, null, null, Configurations.UNKNOWN)).stream()
+        return judge(new CheckContext(topology, seen, null, null, Configurations.UNKNOWN)).stream()
                 .anyMatch(f -> f.verdict() == Verdict.BROKEN && f.invariant().planned());
     }
 
@@ -84,12 +84,12 @@ public final class Invariants {
      * The findings about each invariant, at least one each, broken ones first. Invariants that compare over time are
      * judged only if there is an earlier snapshot.
      */
-    public static List<Finding> judge(Evidence evidence) {
+    public static List<Finding> judge(CheckContext evidence) {
         Findings found = all(evidence);
         var all = new ArrayList<Finding>(found.findings());
         boolean unseen = found.troubles().stream().anyMatch(t -> t.reason().unclear());
-        String checked = Quote.count(evidence.who().answering().size(), "server") + " and "
-                + Quote.count(evidence.now().streams().size(), "stream") + " checked.";
+        String checked = Messages.count(evidence.who().answering().size(), "server") + " and "
+                + Messages.count(evidence.now().streams().size(), "stream") + " checked.";
         for (Invariant invariant : Invariant.values()) {
             if ((invariant.overTime() && evidence.since() == null)
                     || found.findings().stream().anyMatch(f -> f.invariant() == invariant)) {

@@ -12,7 +12,7 @@ import static io.stretchc.cluster.status.ProblemKind.ROUTE_MISSING;
 import io.stretchc.cluster.snapshot.ServerState.Links;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -39,7 +39,7 @@ final class LinkChecks {
     private LinkChecks() {}
 
     /** What the servers tell that answer; those of older snapshots tell nothing. */
-    private static SortedMap<ServerName, Links> links(Evidence e) {
+    private static SortedMap<ServerName, Links> links(CheckContext e) {
         var all = new TreeMap<ServerName, Links>();
         e.who().answering().forEach(s -> Optional.ofNullable(s.now().links()).ifPresent(l -> all.put(s.name(), l)));
         return all;
@@ -49,7 +49,7 @@ final class LinkChecks {
      * Messages take one step between servers at most: two without a route do not hear each other, whoever else hears both. So
      * the other one may be among those that run and were not heard from here.
      */
-    static void routes(Evidence e, Findings f) {
+    static void routes(CheckContext e, Findings f) {
         var routes = new TreeMap<ServerName, Set<String>>();
         links(e).forEach((name, links) -> routes.put(name, new HashSet<>(links.routes())));
         var running = new TreeSet<>(routes.keySet());
@@ -75,7 +75,7 @@ final class LinkChecks {
         }
     }
 
-    static void clusters(Evidence e, Findings f) {
+    static void clusters(CheckContext e, Findings f) {
         SortedMap<ServerName, Links> all = links(e);
         GatewaySpec gateway = e.cluster().gateway();
         for (GatewaySpec.Remote other : gateway == null
@@ -86,7 +86,7 @@ final class LinkChecks {
                             gateways(e, s.getKey()) && !s.getValue().gateways().contains(other.name()))
                     .map(Map.Entry::getKey)
                     .toList();
-            String text = "These servers have no gateway connection to the cluster " + Quote.of(other.name()) + ": ";
+            String text = "These servers have no gateway connection to the cluster " + Messages.of(other.name()) + ": ";
             f.servers(IV404, LINK_LOST, without, text);
         }
         var connected = new HashSet<String>();
@@ -103,13 +103,13 @@ final class LinkChecks {
                     .map(ServerModel::name)
                     .filter(n -> !leaf.remotes().isEmpty() && !connected.contains(n.text()))
                     .toList();
-            String text = "These servers of the leaf cluster " + Quote.of(leaf.name()) + " are not connected: ";
+            String text = "These servers of the leaf cluster " + Messages.of(leaf.name()) + " are not connected: ";
             f.servers(IV404, LINK_LOST, lost, text);
         }
     }
 
     /** Returns whether a server runs with gateways; those of a lab do not. */
-    private static boolean gateways(Evidence e, ServerName server) {
+    private static boolean gateways(CheckContext e, ServerName server) {
         return e.who()
                 .server(server)
                 .map(s -> s.now().settings())
@@ -117,7 +117,7 @@ final class LinkChecks {
                 .isPresent();
     }
 
-    static void certificates(Evidence e, Findings f) {
+    static void certificates(CheckContext e, Findings f) {
         for (int days : List.of(NOW, SOON)) {
             var ends = new TreeMap<ServerName, String>();
             links(e).forEach((server, links) -> {

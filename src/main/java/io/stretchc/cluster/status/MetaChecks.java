@@ -36,7 +36,7 @@ import java.util.List;
 final class MetaChecks {
     private MetaChecks() {}
 
-    static void judge(Evidence e, Findings f) {
+    static void judge(CheckContext e, Findings f) {
         if (!e.cluster().hasMetaGroup()) {
             return;
         }
@@ -61,7 +61,7 @@ final class MetaChecks {
     }
 
     /** Followers of nats-server 2.10 to 2.14 name a dead leader for more than 20 s. */
-    private static void named(Evidence e, Findings f, ServerName leader) {
+    private static void named(CheckContext e, Findings f, ServerName leader) {
         List<ServerName> others = e.who()
                 .answering(s -> s.jetstream() != JetStream.DISABLED
                         && s.now().meta() != null
@@ -73,7 +73,7 @@ final class MetaChecks {
     }
 
     /** Only the leader's list is authoritative. */
-    private static void members(Evidence e, Findings f) {
+    private static void members(CheckContext e, Findings f) {
         MetaGroup meta = e.now().meta();
         List<ServerName> voters = ServerModel.names(e.cluster().voters());
         List<ServerName> absent =
@@ -106,7 +106,7 @@ final class MetaChecks {
     }
 
     /** Returns whether only servers of connected clusters are missing in the meta group: no change of this cluster brings them back. */
-    static boolean othersAway(Evidence e) {
+    static boolean othersAway(CheckContext e) {
         List<Member> members = e.now().meta().members();
         return e.who().sharesMetaGroup()
                 && members.stream().noneMatch(e.who()::lags)
@@ -115,7 +115,7 @@ final class MetaChecks {
                         .allMatch(m -> e.topology().everyName().stream().noneMatch(m::is));
     }
 
-    private static void current(Evidence e, Findings f) {
+    private static void current(CheckContext e, Findings f) {
         MetaGroup meta = e.now().meta();
         List<Member> silent = meta.members().stream().filter(e.who()::silent).toList();
         if (!silent.isEmpty()) {
@@ -132,7 +132,7 @@ final class MetaChecks {
     }
 
     /** A rescue (nats-server 2.15) is per server and in memory; earlier versions cannot lower the quorum. */
-    private static void quorum(Evidence e, Findings f) {
+    private static void quorum(CheckContext e, Findings f) {
         var lowered = new ArrayList<ServerName>();
         String numbers = "";
         for (ServerState server : e.who().answering()) {
@@ -150,7 +150,7 @@ final class MetaChecks {
         f.servers(IV104, QUORUM_LOWERED, lowered, numbers + " ");
     }
 
-    private static void home(Evidence e, Findings f, ServerName leader) {
+    private static void home(CheckContext e, Findings f, ServerName leader) {
         List<SiteName> preferred = e.topology().source().sites().stream()
                 .filter(Site::preferredLeader)
                 .map(Site::name)

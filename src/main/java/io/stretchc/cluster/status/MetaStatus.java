@@ -42,7 +42,7 @@ public record MetaStatus(
         @JsonProperty("left_out") List<ServerName> leftOut,
         @JsonProperty("behind") List<ServerName> behind) {
     /** The meta group as it was seen. */
-    static MetaStatus of(Evidence e, List<Problem> troubles) {
+    static MetaStatus of(CheckContext e, List<Problem> troubles) {
         MetaGroup group = e.now().meta();
         ServerName leader = group.now().leader();
         int natural = group.size() == 0 ? 0 : group.majority();
@@ -66,7 +66,7 @@ public record MetaStatus(
     }
 
     /** The servers that answer and have this problem. */
-    private static List<ServerName> here(Evidence e, List<Problem> troubles, ProblemKind reason) {
+    private static List<ServerName> here(CheckContext e, List<Problem> troubles, ProblemKind reason) {
         return Problem.servers(troubles, reason).stream()
                 .filter(n -> e.who().server(n).isPresent())
                 .toList();
@@ -76,7 +76,7 @@ public record MetaStatus(
      * The servers that answer and vote while there is no leader: members and, up to 2.11 and at best all together up to
      * 2.12.13 and 2.14.3, new servers.
      */
-    private static int votes(Evidence e) {
+    private static int votes(CheckContext e) {
         List<ServerName> declared = ServerModel.names(e.cluster().voters());
         SortedSet<ServerName> members = e.now().metaMembers(declared).orElse(new TreeSet<>(declared));
         List<ServerState> voting = e.who().answering().stream()

@@ -3,7 +3,7 @@ package io.stretchc.cluster.status;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -62,7 +62,7 @@ record PartitionComparison(Standbys standbys, List<Partition> partitions) {
         var twice = new TreeSet<String>();
         for (Partition partition : partitions) {
             for (StreamState stream : partition.snapshot().streams()) {
-                String name = Quote.plain(stream.account()) + "/" + Quote.plain(stream.name());
+                String name = Messages.plain(stream.account()) + "/" + Messages.plain(stream.name());
                 if (partition.acceptsWrites(stream) && !writable.add(name)) {
                     twice.add(name);
                 }

@@ -36,7 +36,7 @@ final class PlacementChecks {
     private PlacementChecks() {}
 
     /** Streams that are not declared are only compared with what a plan noted. */
-    static void declared(Evidence e, StreamState stream, Findings f) {
+    static void declared(CheckContext e, StreamState stream, Findings f) {
         StreamSpec spec = e.declared().of(stream).orElse(null);
         StreamConfig has = stream.config();
         int had = StreamHome.replicas(has.json()).orElse(0);
@@ -93,7 +93,7 @@ final class PlacementChecks {
     }
 
     /** Where a stream is configured for another placement, its replicas are mostly elsewhere, too. */
-    private static void elsewhere(Evidence e, StreamState stream, Findings f) {
+    private static void elsewhere(CheckContext e, StreamState stream, Findings f) {
         List<String> wanted = e.declared().of(stream).map(e.declared()::tags).orElse(List.of());
         List<Member> wrong = e.who().on(stream.members(), s -> !Tag.matches(s.openTags(), wanted));
         if (!wrong.isEmpty() && !wanted.equals(Tag.folded(stream.config().placementTags()))) {
@@ -103,7 +103,7 @@ final class PlacementChecks {
     }
 
     /** A change of tags moves no stream: it stays until something else moves it (nats-server 2.10 to 2.15). */
-    static void placed(Evidence e, StreamState stream, Findings f) {
+    static void placed(CheckContext e, StreamState stream, Findings f) {
         elsewhere(e, stream, f);
         List<String> wanted = stream.config().placementTags();
         List<Member> wrong = e.who().on(stream.members(), s -> !Tag.matches(s.openTags(), wanted));
@@ -125,7 +125,7 @@ final class PlacementChecks {
     }
 
     /** A placement that names a tag with the unique prefix disables the rule for its streams (nats-server 2.9 to 2.15). */
-    static void apart(Evidence e, StreamState stream, Findings f) {
+    static void apart(CheckContext e, StreamState stream, Findings f) {
         String prefix = Tag.fold(e.cluster().uniqueTag().prefix());
         if (prefix.isEmpty()
                 || stream.config().placementTags().stream()
@@ -148,7 +148,7 @@ final class PlacementChecks {
     }
 
     /** Elections are random: after one, a leader may be anywhere until it is asked to move. */
-    static void home(Evidence e, StreamState stream, Findings f) {
+    static void home(CheckContext e, StreamState stream, Findings f) {
         ServerName leader = stream.now().leader();
         Optional<SiteName> home = e.declared().of(stream).flatMap(e.declared()::home);
         if (leader != null
@@ -163,7 +163,7 @@ final class PlacementChecks {
     }
 
     /** Finds streams with all replicas in one site: nats-server spreads replicas over unique tags, not over sites. */
-    static void spread(Evidence e, StreamState stream, Findings f) {
+    static void spread(CheckContext e, StreamState stream, Findings f) {
         List<String> tags = stream.config().placementTags();
         Set<SiteName> sites = e.names(stream.members()).stream()
                 .flatMap(n -> e.site(n).stream())
@@ -194,7 +194,7 @@ final class PlacementChecks {
     }
 
     /** Returns whether servers of other sites answer that can hold a stream with these tags. */
-    private static boolean elsewhere(Evidence e, Set<SiteName> sites, List<String> tags) {
+    private static boolean elsewhere(CheckContext e, Set<SiteName> sites, List<String> tags) {
         return e.who().answering().stream()
                 .filter(s -> Tag.matches(s.tags(), tags))
                 .flatMap(s -> e.site(s.name()).stream())

@@ -30,7 +30,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.ServerName;
@@ -50,8 +50,8 @@ final class ServerChecks {
 
     private ServerChecks() {}
 
-    static void present(Evidence e, Findings f) {
-        Attendance who = e.who();
+    static void present(CheckContext e, Findings f) {
+        MembershipView who = e.who();
         Census census = e.census();
         f.servers(IV106, SERVER_DOUBLE, census.doubles(), CensusText.DOUBLES);
         f.servers(IV106, SERVER_CUT_OFF, census.cutOff(), CensusText.CUT_OFF);
@@ -79,7 +79,7 @@ final class ServerChecks {
         return servers.stream().map(ServerState::name).toList();
     }
 
-    private static void renamed(Attendance who, ServerState stranger, Findings f) {
+    private static void renamed(MembershipView who, ServerState stranger, Findings f) {
         List<ServerName> former = who.model(stranger).isPresent() ? List.of() : who.former(stranger);
         if (!former.isEmpty()) {
             f.cluster(IV106, SERVER_UNKNOWN, subject(stranger), List.of(stranger.name()), """
@@ -90,7 +90,7 @@ final class ServerChecks {
     }
 
     /** The oldest server decides what can be done to a cluster, and the topology was checked for one release only. */
-    static void versions(Evidence e, Findings f) {
+    static void versions(CheckContext e, Findings f) {
         ServerVersion declared = e.cluster().version();
         ServerVersion old = e.census().tooOld();
         if (old != null) {
@@ -112,16 +112,16 @@ final class ServerChecks {
     }
 
     /** Tags decide where streams can be placed, and a reload changes them at once (nats-server 2.10 to 2.15). */
-    static void tags(Evidence e, Findings f) {
+    static void tags(CheckContext e, Findings f) {
         for (ServerState server : e.who().answering()) {
             List<String> lacking = e.who().lacking(server);
             List<String> beyond = e.who().beyond(server);
             var parts = new ArrayList<String>();
             if (!lacking.isEmpty()) {
-                parts.add("without the tags " + Quote.all(lacking));
+                parts.add("without the tags " + Messages.all(lacking));
             }
             if (!beyond.isEmpty()) {
-                parts.add("with the tags " + Quote.all(beyond) + ", which are not in the topology");
+                parts.add("with the tags " + Messages.all(beyond) + ", which are not in the topology");
             }
             if (!parts.isEmpty()) {
                 boolean evacuated = lacking.isEmpty() && beyond.equals(List.of(Tag.NO_STREAMS));
@@ -137,7 +137,7 @@ final class ServerChecks {
      * At the limit of a kind of storage, a server stores nothing more there, and does not stand for election in streams that
      * have it (2.10 to 2.15): where that holds for a majority, all of these stop.
      */
-    static void storage(Evidence e, Findings f) {
+    static void storage(CheckContext e, Findings f) {
         for (String storage : ServerState.STORAGES) {
             for (ProblemKind reason : List.of(STORAGE_FULL, STORAGE_LOW)) {
                 List<ServerState> filled = e.who().answering().stream()
@@ -146,7 +146,8 @@ final class ServerChecks {
                         .toList();
                 if (!filled.isEmpty()) {
                     String how = filled.stream()
-                            .map(s -> Quote.of(s.name()) + " " + s.now().usage().filled(storage) + " %")
+                            .map(s -> Messages.of(s.name()) + " "
+                                    + s.now().usage().filled(storage) + " %")
                             .collect(Collectors.joining(", "));
                     f.cluster(IV401, reason, SERVERS, names(filled), """
                             These servers have used most of `max_%s_store`: %s. At the limit, a server stores nothing
@@ -157,7 +158,7 @@ final class ServerChecks {
     }
 
     /** All copies of its streams count for the limit of an account, which stores nothing beyond it. */
-    static void accounts(Evidence e, Findings f) {
+    static void accounts(CheckContext e, Findings f) {
         for (AccountSpec account : e.topology().source().access().accounts()) {
             for (String storage : ServerState.STORAGES) {
                 Bytes most = storage.equals("memory")
@@ -180,7 +181,7 @@ final class ServerChecks {
     }
 
     /** Each replica of a stream or consumer is a group of its own, with a log, and elections after each restart. */
-    static void groups(Evidence e, Findings f) {
+    static void groups(CheckContext e, Findings f) {
         var groups = new TreeMap<ServerName, Integer>();
         e.now().streams().stream()
                 .flatMap(s -> Stream.concat(
@@ -197,7 +198,7 @@ final class ServerChecks {
     }
 
     /** Tells which servers were started since an earlier snapshot; whether that was meant, only people know. */
-    static void since(Evidence e, Findings f) {
+    static void since(CheckContext e, Findings f) {
         ClusterSnapshot since = Objects.requireNonNull(e.since());
         List<ServerName> slow = e.who()
                 .answering(s ->
@@ -230,7 +231,7 @@ final class ServerChecks {
      * Compares the running configurations with the compiled ones. Servers report a digest of their configuration from
      * nats-server 2.11 on. Without a digest of both configurations, the known settings are compared instead.
      */
-    static void configurations(Evidence e, Findings f) {
+    static void configurations(CheckContext e, Findings f) {
         Configurations known = e.configurations();
         var unknown = new ArrayList<ServerName>();
         for (ServerState server : e.who().answering()) {
@@ -252,6 +253,6 @@ final class ServerChecks {
     }
 
     private static String subject(ServerState server) {
-        return "server " + Quote.plain(server.name().text());
+        return "server " + Messages.plain(server.name().text());
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.regex.Pattern;
 
 /**
@@ -14,6 +14,8 @@ public final class ShownWord {
 
     /** The word, in quotes where a shell needs them. */
     public static String of(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + Quote.sentence(word).replace("'", "'\\''") + "'";
+        return PLAIN.matcher(word).matches()
+                ? word
+                : "'" + Messages.sentence(word).replace("'", "'\\''") + "'";
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param doubled the processes that started last under a name that another one has, and their hosts
  */
 record Situation(
-        Evidence evidence,
+        CheckContext evidence,
         MetaStatus meta,
         List<SiteStatus> sites,
         List<ServerStatus> servers,
@@ -23,7 +23,7 @@ record Situation(
         return evidence.census();
     }
 
-    Attendance who() {
+    MembershipView who() {
         return evidence.who();
     }
 

@@ -1,7 +1,7 @@
 package io.stretchc.cluster.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -29,7 +29,7 @@ public record SplitBrain(
             @JsonProperty("lost") boolean lost) {
         private String names() {
             return servers.stream()
-                    .map(s -> Quote.of(s.name()) + (s.standIn() ? " (stand-in)" : ""))
+                    .map(s -> Messages.of(s.name()) + (s.standIn() ? " (stand-in)" : ""))
                     .collect(Collectors.joining(", "));
         }
     }
@@ -46,8 +46,8 @@ public record SplitBrain(
             @JsonProperty("store") @Nullable String store) {
         private String location() {
             return host == null || store == null
-                    ? Quote.of(name)
-                    : Quote.text("`%s` (host `%s`, store `%s`)", name, host, store);
+                    ? Messages.of(name)
+                    : Messages.text("`%s` (host `%s`, store `%s`)", name, host, store);
         }
     }
 
@@ -55,7 +55,8 @@ public record SplitBrain(
     public String summary() {
         String impact = streams.isEmpty()
                 ? "acknowledged messages can be lost"
-                : Quote.text("%s [stream accepts|streams accept] writes on both sides (%s)", streams.size(), named());
+                : Messages.text(
+                        "%s [stream accepts|streams accept] writes on both sides (%s)", streams.size(), named());
         List<Side> lost = lostSides();
         if (lost.isEmpty()) {
             String all = sides.stream().map(Side::names).collect(Collectors.joining(" | "));
@@ -75,7 +76,7 @@ public record SplitBrain(
                                 .flatMap(side -> side.servers().stream())
                                 .map(Server::location)
                                 .collect(Collectors.joining(", "));
-        return Quote.text("""
+        return Messages.text("""
                 Do not repair the link yet: when the sides reconnect, one of them deletes messages that it
                 acknowledged. %s. Keep them stopped and copy their stores; `stretchc salvage` reads the messages from
                 such a copy. Only then repair the link.""", which);
@@ -91,7 +92,7 @@ public record SplitBrain(
     }
 
     private String named() {
-        String first = Quote.all(streams.stream().limit(MOST_STREAMS_NAMED).toList());
+        String first = Messages.all(streams.stream().limit(MOST_STREAMS_NAMED).toList());
         return streams.size() > MOST_STREAMS_NAMED ? first + ", ..." : first;
     }
 }

@@ -8,7 +8,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class StatusReader {
             String ending,
             List<NextStep> due) {
         SplitBrain split = survey.splitBrain().orElse(null);
-        var e = new Evidence(topology, survey.snapshot(), null, since, Configurations.UNKNOWN);
+        var e = new CheckContext(topology, survey.snapshot(), null, since, Configurations.UNKNOWN);
         List<Problem> troubles = Invariants.troubles(e);
         MetaStatus meta = MetaStatus.of(e, troubles);
         List<SiteStatus> sites =
@@ -72,7 +72,7 @@ public final class StatusReader {
         survey.caveat().ifPresent(caveat -> next.add(new NextStep(caveat, null)));
         if (split == null) {
             next.addAll(due);
-            new PersonSteps(at, ending, next).add();
+            new ManualActionAdvisor(at, ending, next).add();
         } else {
             next.add(new NextStep(split.advice() + " To check that they have stopped:", "stretchc status " + ending));
         }
@@ -96,7 +96,7 @@ public final class StatusReader {
     }
 
     /** A stand-in and its server have other tags, and so tell their hosts. */
-    private static List<String> doubled(Evidence e) {
+    private static List<String> doubled(CheckContext e) {
         var all = new ArrayList<String>();
         for (ServerName name : e.census().doubles()) {
             List<ServerState> processes = e.now().servers().stream()
@@ -107,15 +107,15 @@ public final class StatusReader {
                 ServerState last = processes.get(processes.size() - 1);
                 Optional<ServerModel> place = e.who().model(last);
                 boolean known = place.isPresent() && !place.equals(e.who().model(processes.get(0)));
-                String host = known ? " on the host " + Quote.of(place.get().host()) : "";
+                String host = known ? " on the host " + Messages.of(place.get().host()) : "";
                 String since = String.valueOf(last.now().started()).replaceFirst("[.][0-9]+", "");
-                all.add(Quote.of(name) + host + ", which has run since " + since);
+                all.add(Messages.of(name) + host + ", which has run since " + since);
             }
         }
         return all;
     }
 
-    private static SiteStatus site(Evidence e, Site site) {
+    private static SiteStatus site(CheckContext e, Site site) {
         List<ServerName> expected = ServerModel.names(e.cluster().in(site.name()));
         long answering = e.who().answering().stream()
                 .filter(s -> expected.contains(s.name()) && e.who().has(s, m -> m.role() == Role.SERVER))
@@ -129,14 +129,14 @@ public final class StatusReader {
     }
 
     /** Returns whether a server runs behind a partition, also while a stand-in answers under its name. */
-    private static boolean partitioned(Evidence e, ServerName name) {
+    private static boolean partitioned(CheckContext e, ServerName name) {
         return e.census().cutOff().contains(name)
                 || (e.census().doubles().contains(name)
                         && e.now().members().stream().anyMatch(s -> s.name().equals(name) && s.greetedOnly()));
     }
 
     /** The servers of the topology, then those that only run; a stand-in has the name of the server that it replaces. */
-    private static List<ServerStatus> servers(Evidence e) {
+    private static List<ServerStatus> servers(CheckContext e) {
         Stream<ServerStatus> declared = e.cluster().servers().stream()
                 .sorted(Comparator.comparing(ServerModel::name))
                 .map(m -> server(e, m.name(), m, e.who().server(m.name()).orElse(null)));
@@ -147,7 +147,7 @@ public final class StatusReader {
     }
 
     private static ServerStatus server(
-            Evidence e, ServerName name, @Nullable ServerModel declared, @Nullable ServerState seen) {
+            CheckContext e, ServerName name, @Nullable ServerModel declared, @Nullable ServerState seen) {
         ServerModel model = seen == null ? declared : e.who().model(seen).orElse(null);
         MetaGroup meta = e.now().meta();
         List<StreamState> streams = e.now().streams();
@@ -171,13 +171,13 @@ public final class StatusReader {
                 seen);
     }
 
-    private static List<String> warnings(Evidence e, List<Problem> troubles) {
+    private static List<String> warnings(CheckContext e, List<Problem> troubles) {
         Stream<String> faults = troubles.stream()
                 .filter(t -> t.reason().ofServers() && !SHOWN.contains(t.reason()))
                 .map(Problem::text);
         Stream<String> gaps = e.now().gaps().stream()
                 .filter(g -> !tableTells(e, g))
-                .map(g -> "Not seen: " + Quote.plain(g.subject()) + ": " + Quote.sentence(g.reason()));
+                .map(g -> "Not seen: " + Messages.plain(g.subject()) + ": " + Messages.sentence(g.reason()));
         return Stream.concat(faults, gaps).toList();
     }
 
@@ -185,7 +185,7 @@ public final class StatusReader {
      * Returns whether the tables already show a gap: a server that does not answer, also under the former name of one that
      * came back under another.
      */
-    private static boolean tableTells(Evidence e, Gap gap) {
+    private static boolean tableTells(CheckContext e, Gap gap) {
         Stream<ServerName> former = e.topology().source().sites().stream()
                 .flatMap(s -> s.servers().stream())
                 .map(s -> new ServerName(s.name().text()))

@@ -34,7 +34,7 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
@@ -55,7 +55,7 @@ final class StreamChecks {
     private StreamChecks() {}
 
     /** Finds declared streams that no server reports. */
-    static void declared(Evidence e, Findings f) {
+    static void declared(CheckContext e, Findings f) {
         int silent = e.who().silent().size();
         for (StreamSpec spec : e.declared().all()) {
             String account = spec.account().text();
@@ -76,7 +76,7 @@ final class StreamChecks {
     }
 
     /** Returns whether enough of a stream is seen to judge it; otherwise, says what is missing. */
-    static boolean seen(Evidence e, StreamState stream, Findings f) {
+    static boolean seen(CheckContext e, StreamState stream, Findings f) {
         List<Member> members = stream.members();
         List<ServerName> unheard = e.who().unheard(members);
         if (!unheard.isEmpty() && stream.now().leader() == null) {
@@ -124,14 +124,14 @@ final class StreamChecks {
     }
 
     /** The servers that run, cannot be reached through the cluster, and can have a copy. */
-    private static List<ServerName> cutOff(Evidence e, List<Member> members) {
+    private static List<ServerName> cutOff(CheckContext e, List<Member> members) {
         return e.census().cutOff().stream()
                 .filter(n -> members.isEmpty() || members.stream().anyMatch(m -> m.is(n)))
                 .toList();
     }
 
     /** The servers that run an older release than others: most likely, they went back to it. */
-    private static String older(Attendance who) {
+    private static String older(MembershipView who) {
         TreeMap<ServerVersion, List<ServerName>> all = who.answering().stream()
                 .collect(groupingBy(ServerState::version, TreeMap::new, mapping(ServerState::name, toList())));
         return all.size() < 2 ? "" : " " + text("""
@@ -139,7 +139,7 @@ final class StreamChecks {
     }
 
     /** A stream without a leader accepts and delivers nothing, and nobody knows which of its replicas are current. */
-    static void led(Evidence e, StreamState stream, Findings f) {
+    static void led(CheckContext e, StreamState stream, Findings f) {
         if (Boolean.FALSE.equals(stream.now().listed())) {
             f.stream(IV201, NOT_LISTED, stream, stream.members(), """
                     Copies exist, but the meta leader does not list the stream.""");
@@ -160,12 +160,12 @@ final class StreamChecks {
                                 stream.""", full);
         String answer = alive.size() == 1 ? "answers" : "answer";
         String copies = stream.now().copies().stream()
-                .map(c -> Quote.of(c.server()) + " with " + Quote.count(c.messages(), "message"))
+                .map(c -> Messages.of(c.server()) + " with " + Messages.count(c.messages(), "message"))
                 .reduce((one, other) -> one + ", " + other)
                 .orElse("no copies");
         f.stream(IV204, NO_LEADER, stream, alive, """
                 %s of %s replicas %s (%s), %s""", alive.size(), members, answer, copies, why);
-        f.unknown(IV209, Evidence.subject(stream), "The stream has no leader that could tell.");
+        f.unknown(IV209, CheckContext.subject(stream), "The stream has no leader that could tell.");
         List<Member> silent = stream.members().stream().filter(e.who()::silent).toList();
         if (!silent.isEmpty()) {
             f.follows(IV203, stream, "%s [does|do] not answer.", silent);
@@ -173,7 +173,7 @@ final class StreamChecks {
     }
 
     /** More members than replicas mean that a move is under way or stuck; fewer, that no server was found for the rest. */
-    static void whole(Evidence e, StreamState stream, Findings f) {
+    static void whole(CheckContext e, StreamState stream, Findings f) {
         List<Member> members = stream.members();
         int wanted = stream.config().replicas();
         int has = members.size();
@@ -183,7 +183,7 @@ final class StreamChecks {
                     ? " Too few other servers with its tags answer."
                     : stream.now().changing() == null
                             ? ""
-                            : " Its leader says: " + Quote.of(stream.now().changing()) + ".";
+                            : " Its leader says: " + Messages.of(stream.now().changing()) + ".";
             ProblemKind kind = few ? TOO_FEW_SERVERS : REPLICAS_MISSING;
             f.stream(IV202, kind, stream, members, """
                     The stream has %s of %s replicas: %s.%s""", has, wanted, members, more);
@@ -199,7 +199,7 @@ final class StreamChecks {
     }
 
     /** Replicas of a stream with a leader: those that are silent, and those that do not keep up. */
-    static void current(Evidence e, StreamState stream, Findings f) {
+    static void current(CheckContext e, StreamState stream, Findings f) {
         if (stream.now().leader() == null) {
             return;
         }
@@ -256,13 +256,13 @@ final class StreamChecks {
 
     private static String behind(List<Member> members) {
         return members.stream()
-                .map(m -> Quote.of(m.label())
+                .map(m -> Messages.of(m.label())
                         + (m.now().lag() > 0 ? " is " + m.now().lag() + " behind" : " is not current"))
                 .collect(Collectors.joining(", ", "", "."));
     }
 
     /** A stream that discards new messages refuses them at its limit. */
-    static void limits(Evidence e, StreamState stream, Findings f) {
+    static void limits(CheckContext e, StreamState stream, Findings f) {
         if (stream.config().limit("max_consumers") >= MANY) {
             limit(stream, stream.consumers().size(), "max_consumers", """
                     , and refuses further consumers. Raise the limit, or delete consumers that nobody uses.""", f);
@@ -285,15 +285,15 @@ final class StreamChecks {
     }
 
     /** Servers of an older release keep what they cannot serve, as after a return to that release. */
-    static void served(Evidence e, StreamState stream, Findings f) {
+    static void served(CheckContext e, StreamState stream, Findings f) {
         served(e, stream, "The stream", stream.config().json(), stream.members(), f);
         for (ConsumerState c : stream.consumers()) {
-            served(e, stream, "The consumer " + Quote.of(c.name()), c.json(), c.members(), f);
+            served(e, stream, "The consumer " + Messages.of(c.name()), c.json(), c.members(), f);
         }
     }
 
     private static void served(
-            Evidence e, StreamState stream, String what, String json, List<Member> members, Findings f) {
+            CheckContext e, StreamState stream, String what, String json, List<Member> members, Findings f) {
         int level = ApiLevel.neededBy(json);
         List<Member> old = e.who().on(members, s -> !ApiLevel.has(s.version(), level));
         if (!old.isEmpty()) {

@@ -3,7 +3,7 @@ package io.stretchc.cluster.status;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,7 +61,7 @@ public record Survey(ResolvedTopology topology, List<Partition> partitions, List
             return Optional.empty();
         }
         List<ServerName> names = unqueried.stream().map(Unqueried::name).toList();
-        return Optional.of(Quote.text("""
+        return Optional.of(Messages.text("""
                 Split-brain cannot be ruled out: %s [runs|run] outside the cluster and could not be queried. %s If a
                 failover declared any of these servers lost, stop it and copy its store before you repair the
                 link.""", names, unqueried.get(0).reason()));

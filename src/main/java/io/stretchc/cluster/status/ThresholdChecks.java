@@ -7,7 +7,7 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Origin;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.function.BiPredicate;
 
@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
 record ThresholdChecks(Findings findings, StreamState stream, String json) {
     private static final String PREFIX = "io.nats.monitor.";
 
-    static void judge(Evidence e, StreamState stream, Findings f) {
+    static void judge(CheckContext e, StreamState stream, Findings f) {
         StreamState.Copy copy = stream.copy(stream.now().leader()).orElse(null);
         var own = new ThresholdChecks(f, stream, stream.config().json());
         if (copy != null && own.json.contains(PREFIX)) {
@@ -40,7 +40,7 @@ record ThresholdChecks(Findings findings, StreamState stream, String json) {
             ConsumerState.Now now = c.now();
             if (now != null && c.json().contains(PREFIX)) {
                 var its = new ThresholdChecks(f, stream, c.json());
-                String whose = " of the consumer " + Quote.of(c.name());
+                String whose = " of the consumer " + Messages.of(c.name());
                 its.judge("outstanding-ack-critical", now.ackPending(), (v, t) -> v >= t, "open messages" + whose);
                 its.judge("unprocessed-critical", now.pending(), (v, t) -> v >= t, "unread messages" + whose);
             }

@@ -1,7 +1,7 @@
 package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ReserveFactory;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -49,10 +49,10 @@ public final class DerivedStandbys {
     /**
      * Those for the loss of one whole site; none for any other set of servers, which may include their host.
      *
-     * @param lost the name of the site, or the names of all its servers as {@link LostTogether} joins them
+     * @param lost the name of the site, or the names of all its servers as {@link FailureScope} joins them
      */
     public List<ServerModel> forLossOf(SiteName lost) {
-        Set<String> parts = Set.copyOf(LostTogether.parts(lost));
+        Set<String> parts = Set.copyOf(FailureScope.parts(lost));
         return byLostSite.entrySet().stream()
                 .filter(e -> e.getKey().equals(lost) || parts.equals(serverNames(e.getKey())))
                 .flatMap(e -> e.getValue().stream())

@@ -3,8 +3,8 @@ package io.stretchc.compiler.check;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.release.ServerFact;
 
@@ -30,7 +30,7 @@ final class DurabilityRules implements Rule {
         }
         String all = open == 1 ? "the only server" : "all " + open + " servers";
         String servers = (open == voters ? all : open + " of " + voters + " servers")
-                + (backbone ? "" : " of the leaf cluster " + Quote.of(cluster.name()));
+                + (backbone ? "" : " of the leaf cluster " + Messages.of(cluster.name()));
         var version = cluster.version();
         boolean settable = version == null || ServerFact.SYNC_INTERVAL.isTrueFor(version);
         String interval = settable ? "2 minutes" : "1 minute";

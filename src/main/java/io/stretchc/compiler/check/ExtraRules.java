@@ -5,9 +5,9 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteLogin;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.diag.Secrets;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.Access;
@@ -213,7 +213,7 @@ record ExtraRules(
                     .orElse("");
             String fix = since.isEmpty()
                     ? Nearest.to(name, KnownSettings.names(block, declared))
-                            .map(near -> "Did you mean " + Quote.of(near) + "?")
+                            .map(near -> "Did you mean " + Messages.of(near) + "?")
                             .orElse("Remove it.")
                     : "Remove it, or run " + since + ".";
             String start = since.isEmpty() ? "" : "; " + since + " has it";

@@ -2,8 +2,8 @@ package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.AccountSpec.Mapping;
 import io.stretchc.language.topology.ServerVersion;
@@ -100,7 +100,7 @@ record MappingRules(ServerVersion version, Diagnostics found) {
             if (function.matches()) {
                 String name = function.group(1).toLowerCase(Locale.ROOT);
                 if (!KnownSettings.has("mapping", name, version)) {
-                    return "nats-server " + version + " has no function " + Quote.of(name);
+                    return "nats-server " + version + " has no function " + Messages.of(name);
                 }
                 used.addAll(indexes(name, function.group(2)));
             } else if (index.matches()) {

@@ -5,8 +5,8 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.Topology;
@@ -57,7 +57,7 @@ final class NameRules implements Rule {
         Path.ROOT.child("streams").each(t.streams(), (stream, at) -> {
             String name = stream.name().text();
             streams.valid(name, at.child("name"));
-            String message = Quote.text("""
+            String message = Messages.text("""
                     The stream `%s` of account `%s` is declared twice.""", name, stream.account());
             streams.once(Code.TP101, stream.account() + " " + name, at.child("name"), message);
         });
@@ -73,7 +73,7 @@ final class NameRules implements Rule {
             Path at = s.path().child("name");
             boolean fresh = s.role() != Role.REPLACEMENT
                     ? names.take(Code.TP101, name, at)
-                    : names.once(Code.TP101, name, at, Quote.text("""
+                    : names.once(Code.TP101, name, at, Messages.text("""
                             The name `%s`, which a replacement of this server would have, belongs to another server.
                             """, name));
             if (!fresh || name.isEmpty()) {
@@ -151,7 +151,7 @@ final class NameRules implements Rule {
         }
 
         String twice(String name) {
-            return "The " + what + " " + Quote.of(name) + " is declared twice.";
+            return "The " + what + " " + Messages.of(name) + " is declared twice.";
         }
 
         boolean once(Code code, String name, Path at, String message) {

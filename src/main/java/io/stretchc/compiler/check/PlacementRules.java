@@ -4,8 +4,8 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.Placement;
@@ -60,11 +60,11 @@ final class PlacementRules implements Rule {
             int left = s.replicas() - (c == null || c.hasDoubts() ? 0 : c.distinctUniqueIn(site.name()));
             boolean odd = s.replicas() % 2 == 1; // an even number has a finding of its own
             if (odd && left > 0 && left <= s.replicas() / 2) {
-                stopped.add(Quote.of(s.name()) + " keeps " + left + " of " + s.replicas() + " replicas");
+                stopped.add(Messages.of(s.name()) + " keeps " + left + " of " + s.replicas() + " replicas");
             }
         }
         if (!stopped.isEmpty() && t.sites().size() > 1) {
-            String some = Quote.some(stopped, MOST, MOST);
+            String some = Messages.some(stopped, MOST, MOST);
             found.add(Code.PL116, at.child("name"), """
                     The loss of site `%s` can stop %s [stream|streams]: %s.
 
@@ -131,7 +131,7 @@ final class PlacementRules implements Rule {
     private static void stream(StreamSpec s, Candidates c, Topology t, Path at, Diagnostics found) {
         Path replicas = at.child("replicas");
         int matching = c.matching().size();
-        String where = s.placement() == null ? "" : " of placement " + Quote.of(s.placement());
+        String where = s.placement() == null ? "" : " of placement " + Messages.of(s.placement());
         if (s.replicas() > 1 && s.replicas() % 2 == 0) {
             found.add(Code.PL110, replicas, """
                     The stream `%s` has %s replicas, but survives no more losses than with %s.
@@ -149,7 +149,7 @@ final class PlacementRules implements Rule {
         }
         Link link = placementLink(s.placement(), t);
         if (matching < s.replicas()) {
-            String some = "only " + Quote.count(matching, "JetStream server");
+            String some = "only " + Messages.count(matching, "JetStream server");
             String few = s.placement() == null
                     ? "there " + (matching == 1 ? "is " : "are ") + some
                     : some + (matching == 1 ? " has" : " have") + " the tags" + where;

@@ -5,8 +5,8 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.SiteName;
@@ -68,11 +68,11 @@ final class PortRules implements Rule {
 
         ServerModel server = mine.server();
         boolean itself = other.server().path().equals(server.path());
-        String holder = itself ? "the same server" : Quote.of(other.server().name());
+        String holder = itself ? "the same server" : Messages.of(other.server().name());
         boolean sameName = server.host().equalsIgnoreCase(other.server().host());
         String where = sameName || machine.equals(Machines.LOOPBACK)
-                ? " on host " + Quote.of(server.host())
-                : ", which listens on the same machine " + Quote.of(machine);
+                ? " on host " + Messages.of(server.host())
+                : ", which listens on the same machine " + Messages.of(machine);
         var link = new Link(other.path(), "the other port");
         String use = mine.purpose() + " port " + port;
         Optional<ServerModel> wildcard = Stream.of(other.server(), server)
@@ -119,8 +119,8 @@ final class PortRules implements Rule {
         if (other != null && !server.name().text().isEmpty() && !same(server, other)) {
 
             boolean standIn = server.role() == Role.STAND_IN;
-            String who = (standIn ? "stand-in for " : "server ") + Quote.of(server.name());
-            String host = Quote.of(server.host()) + (standIn ? "; a stand-in must start empty" : "");
+            String who = (standIn ? "stand-in for " : "server ") + Messages.of(server.name());
+            String host = Messages.of(server.host()) + (standIn ? "; a stand-in must start empty" : "");
             var holder = new Link(other.path(), "the other server");
             Path at = server.path().child("store_dir");
             found.add(Code.NW105, at, holder, """
@@ -150,7 +150,7 @@ final class PortRules implements Rule {
                 List<SiteName> sites = remote.sites();
                 if (backbone.servers().stream()
                         .noneMatch(s -> s.ports().leaf() != null && (sites.isEmpty() || sites.contains(s.site())))) {
-                    String where = (sites.size() == 1 ? " in site " : " in the sites ") + Quote.all(sites);
+                    String where = (sites.size() == 1 ? " in site " : " in the sites ") + Messages.all(sites);
                     String in = sites.isEmpty() ? "" : where;
                     found.add(Code.NW102, at, """
                             The leaf cluster `%s` finds no server of the backbone with a leaf port%s.

@@ -5,8 +5,8 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -51,7 +51,7 @@ final class QuorumRules implements Rule {
     private static void size(ClusterModel cluster, Diagnostics found) {
         int voters = cluster.voters().size();
         Path at = cluster.path().child("name");
-        String group = "The meta group" + (cluster.name().isEmpty() ? "" : " of " + Quote.of(cluster.name()));
+        String group = "The meta group" + (cluster.name().isEmpty() ? "" : " of " + Messages.of(cluster.name()));
         if (voters == 1 && cluster.lone()) {
             ServerName only = cluster.servers().get(0).name();
             found.add(Code.QM105, at, """

@@ -3,7 +3,7 @@ package io.stretchc.compiler.check;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -83,17 +83,17 @@ public record RecoveryReserves(
         int needed = technique.serversNeeded(version, members, alive());
         List<ServerName> missing =
                 lost.stream().filter(n -> !standIns.contains(n)).toList();
-        String elsewhere = " in a site other than " + Quote.of(site);
+        String elsewhere = " in a site other than " + Messages.of(site);
         return switch (technique) {
             case RESCUE -> "META.RESCUE, which nats-server 2.15 brings and which needs no further server";
-            case ARBITER -> Quote.count(needed, "arbiter") + elsewhere;
+            case ARBITER -> Messages.count(needed, "arbiter") + elsewhere;
             case NEW_SERVERS ->
                 needed + " arbiters" + elsewhere + ", to be started together, or stand-ins there for "
-                        + Quote.all(lost);
+                        + Messages.all(lost);
             case STAND_INS ->
                 needed == lost.size()
-                        ? "stand-ins" + elsewhere + " for " + Quote.all(missing)
-                        : Quote.count(needed, "stand-in") + elsewhere + " for any of " + Quote.all(lost);
+                        ? "stand-ins" + elsewhere + " for " + Messages.all(missing)
+                        : Messages.count(needed, "stand-in") + elsewhere + " for any of " + Messages.all(lost);
         };
     }
 }

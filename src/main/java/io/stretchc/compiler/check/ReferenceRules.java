@@ -5,9 +5,9 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.AccountSpec;
@@ -36,9 +36,9 @@ final class ReferenceRules implements Rule {
             }
             String declared = proposed.isEmpty()
                     ? "Declare it, or remove the reference."
-                    : "Declare it, or name one of " + Quote.all(proposed) + ".";
+                    : "Declare it, or name one of " + Messages.all(proposed) + ".";
             String fix = Nearest.to(name, proposed)
-                    .map(n -> "Did you mean " + Quote.of(n) + "?")
+                    .map(n -> "Did you mean " + Messages.of(n) + "?")
                     .orElse(declared);
             found.add(Code.TP105, at, """
                     There is no %s `%s`.

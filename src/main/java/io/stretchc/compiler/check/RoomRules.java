@@ -4,8 +4,8 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.StoreRoom;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.AccountSpec;
@@ -108,7 +108,7 @@ final class RoomRules implements Rule {
                 List<ServerName> full =
                         lacking.stream().map(StoreRoom.Shortage::server).toList();
                 Path at = Path.ROOT.child("streams").at(i).child("max_bytes");
-                String when = lost == null ? "The" : "When the site " + Quote.of(lost) + " is lost, the";
+                String when = lost == null ? "The" : "When the site " + Messages.of(lost) + " is lost, the";
                 Code code = lost == null ? Code.ST107 : Code.ST105;
                 long needed = worst.needed();
                 found.add(code, at, """

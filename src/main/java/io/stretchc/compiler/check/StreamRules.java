@@ -2,8 +2,8 @@ package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.Access;
@@ -23,7 +23,7 @@ final class StreamRules implements Rule {
             if (stream.account().equals(AccountName.GLOBAL)) {
                 global(topology.source().access(), at.child("account"), found);
             }
-            String name = Quote.of(stream.name());
+            String name = Messages.of(stream.name());
             boolean mirror = c.mirror() != null;
             String copy = "mirror " + name;
             against(mirror && !c.subjects().isEmpty(), at.child("subjects"), copy, "subjects of its own", found);
@@ -49,7 +49,7 @@ final class StreamRules implements Rule {
     }
 
     private static void origin(StreamSpec.Origin origin, Path at, Diagnostics found) {
-        String who = "origin " + Quote.of(origin.name());
+        String who = "origin " + Messages.of(origin.name());
         against(
                 origin.filterSubject() != null && origin.hasSubjectTransforms(),
                 at.child("subject_transforms"),

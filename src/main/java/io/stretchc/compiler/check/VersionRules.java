@@ -3,8 +3,8 @@ package io.stretchc.compiler.check;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
@@ -55,7 +55,7 @@ final class VersionRules implements Rule {
                     gate.needs(where.segments().contains("remotes"), ServerFact.LEAF_REMOTE_NKEY, where);
                 case "tags" -> {
                     boolean excluding = text.startsWith("!") && where.segments().contains("placements");
-                    gate.needs(excluding, ServerFact.EXCLUDING_TAGS, where, "The excluding tag " + Quote.of(text));
+                    gate.needs(excluding, ServerFact.EXCLUDING_TAGS, where, "The excluding tag " + Messages.of(text));
                 }
                 default -> {}
             }
@@ -88,7 +88,7 @@ final class VersionRules implements Rule {
     /** Reports a setting that the declared version does not have yet. */
     private record Gate(ServerVersion declared, Diagnostics found) {
         void needs(boolean used, ServerFact setting, Path at) {
-            needs(used, setting, at, "The setting " + Quote.of(at.segment()));
+            needs(used, setting, at, "The setting " + Messages.of(at.segment()));
         }
 
         void needs(boolean used, ServerFact setting, Path at, String what) {

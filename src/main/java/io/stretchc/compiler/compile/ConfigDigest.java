@@ -1,7 +1,7 @@
 package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.json.JsonResult;
@@ -34,7 +34,7 @@ public final class ConfigDigest {
         try {
             var reader = ConfReader.compiled(accounts, environment);
             return of(reader.read("", server), reader);
-        } catch (ConfFault e) {
+        } catch (ConfException e) {
             return Optional.empty();
         }
     }

@@ -8,7 +8,7 @@ import io.stretchc.compiler.conf.YamlText;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Access;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,7 +52,7 @@ public record HelmValues(
             Matcher pod = POD.matcher(server.name().text());
             if (!pod.matches()) {
                 impossible.add("The chart names servers after pods, such as `nats-0`, so there can be no server "
-                        + Quote.of(server.name()) + ".");
+                        + Messages.of(server.name()) + ".");
                 continue;
             }
             String text = compiler.servers(cluster, server::equals).get(0).text();
@@ -65,21 +65,21 @@ public record HelmValues(
         var files = new ArrayList<ConfigFile>();
         releases.forEach((release, pods) -> {
             if (!pods.containsKey(0) || !pods.containsKey(pods.size() - 1)) {
-                impossible.add("The chart numbers the servers of " + Quote.of(release) + " from `" + release + "-0` on"
-                        + " without gaps.");
+                impossible.add("The chart numbers the servers of " + Messages.of(release) + " from `" + release
+                        + "-0` on" + " without gaps.");
             }
             var settings = new PodSettings();
             ConfBlock common = settings.common(List.copyOf(pods.values()));
             if (!settings.impossible.isEmpty()) {
-                impossible.add("The chart gives all servers of " + Quote.of(release)
+                impossible.add("The chart gives all servers of " + Messages.of(release)
                         + " the same settings, but only some of them have "
                         + String.join(", ", settings.impossible)
                         + ". Give those that differ names of another release.");
             }
             List<String> differing = differingPodSpec(common);
             if (!differing.isEmpty()) {
-                impossible.add("The chart gives all servers of " + Quote.of(release)
-                        + " the same ports and the same volume, but they differ in " + Quote.all(differing)
+                impossible.add("The chart gives all servers of " + Messages.of(release)
+                        + " the same ports and the same volume, but they differ in " + Messages.all(differing)
                         + ". Use one value for all of them.");
             }
             if (impossible.isEmpty()) {

@@ -1,7 +1,7 @@
 package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +31,7 @@ final class PodSettings {
             if (values.size() == pods.size()) {
                 out.put(name, value(path + name, values), null);
             } else {
-                impossible.add(Quote.of(path + name));
+                impossible.add(Messages.of(path + name));
             }
         }
         return out;
@@ -50,7 +50,7 @@ final class PodSettings {
         }
         if (values.stream()
                 .anyMatch(v -> v instanceof ConfBlock || v instanceof List || v instanceof ConfBlock.Unset)) {
-            impossible.add(Quote.of(path));
+            impossible.add(Messages.of(path));
         }
         return new Each(values);
     }
@@ -59,7 +59,7 @@ final class PodSettings {
     private List<Object> lists(String path, List<List<?>> lists) {
         int longest = lists.stream().mapToInt(List::size).max().orElse(0);
         if (!path.equals("server_tags") && lists.stream().anyMatch(l -> l.size() < longest)) {
-            impossible.add(Quote.of(path));
+            impossible.add(Messages.of(path));
             return List.of();
         }
         return IntStream.range(0, longest)

@@ -2,7 +2,7 @@ package io.stretchc.compiler.compile;
 
 import static io.stretchc.platform.json.JsonResult.fields;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
@@ -35,7 +35,7 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
                         "cluster", cluster,
                         "version", version,
                         "sync", sync,
-                        "count", Quote.count(sites.size(), "site"),
+                        "count", Messages.count(sites.size(), "site"),
                         "sites", siteValues(),
                         "replicas", replicas,
                         "first", sites.get(0)));

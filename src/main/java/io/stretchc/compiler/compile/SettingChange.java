@@ -2,7 +2,7 @@ package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.conf.Numbers;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -48,7 +48,7 @@ public record SettingChange(
 
     /** What became of it, in words, such as {@code `max_payload` is new: `2MB`}. */
     public String told() {
-        String setting = Quote.of(name);
+        String setting = Messages.of(name);
         String old = quoted(written(before));
         String now = quoted(written(after));
         return switch (how) {
@@ -65,7 +65,7 @@ public record SettingChange(
     }
 
     private static String quoted(String value) {
-        return value.isEmpty() ? "" : Quote.of(value);
+        return value.isEmpty() ? "" : Messages.of(value);
     }
 
     /** What became of a setting. */

@@ -3,7 +3,7 @@ package io.stretchc.compiler.compile;
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Unset;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.language.diag.Secrets;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class SettingChanges {
     public static ConfBlock read(String server, String accounts) {
         try {
             return ConfReader.compiled(accounts, variable -> null).read("", server);
-        } catch (ConfFault e) {
+        } catch (ConfException e) {
             throw new IllegalArgumentException("not a compiled configuration", e);
         }
     }

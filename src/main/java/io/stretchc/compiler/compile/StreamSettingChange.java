@@ -3,7 +3,7 @@ package io.stretchc.compiler.compile;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.SettingChange.How;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Key;
 import java.util.List;
@@ -59,13 +59,13 @@ public record StreamSettingChange(
         if (isAppliedIn(config) || StreamSettings.equivalent(setting, current, expected)) {
             return Optional.empty();
         }
-        return Optional.of(Quote.of(setting) + " is " + quoted(current) + ", but the plan changes it from "
+        return Optional.of(Messages.of(setting) + " is " + quoted(current) + ", but the plan changes it from "
                 + quoted(expected) + " to " + quoted(newValue()));
     }
 
     /** The old value as a statement, such as {@code `max_age` is `1h`}. */
     public String describeOldValue() {
-        return Quote.of(setting) + " is " + quoted(JsonText.tree(before));
+        return Messages.of(setting) + " is " + quoted(JsonText.tree(before));
     }
 
     /** The change as {@code diff} reports it: one entry for each field that differs within a source or another block. */
@@ -116,7 +116,7 @@ public record StreamSettingChange(
     private String quoted(JsonNode value) {
         return value.isMissingNode()
                 ? "not set"
-                : Quote.of(SettingChange.changed(setting, "", "").written(text(value)));
+                : Messages.of(SettingChange.changed(setting, "", "").written(text(value)));
     }
 
     private static String text(JsonNode value) {

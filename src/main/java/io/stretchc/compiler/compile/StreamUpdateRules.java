@@ -1,7 +1,7 @@
 package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ public final class StreamUpdateRules {
         if (result.has("sealed")) {
             FIXED_WHEN_SEALED.stream()
                     .filter(changed::contains)
-                    .forEach(setting -> reasons.add(Quote.of(setting) + " of a sealed stream cannot change"));
+                    .forEach(setting -> reasons.add(Messages.of(setting) + " of a sealed stream cannot change"));
         }
         for (List<String> pair : EXCLUSIVE) {
             if (!Collections.disjoint(pair, changed) && isSet(result, pair.get(0)) && isSet(result, pair.get(1))) {
@@ -71,7 +71,8 @@ public final class StreamUpdateRules {
         }
         for (List<String> pair : DEPENDENT) {
             if (!Collections.disjoint(pair, changed) && isSet(result, pair.get(0)) && !isSet(result, pair.get(1))) {
-                reasons.add(describe(result, pair.get(0)) + " does not allow the default of " + Quote.of(pair.get(1)));
+                reasons.add(
+                        describe(result, pair.get(0)) + " does not allow the default of " + Messages.of(pair.get(1)));
             }
         }
         return reasons;
@@ -83,7 +84,7 @@ public final class StreamUpdateRules {
 
     private static String describe(StreamSettings settings, String field) {
         JsonNode value = settings.get(field);
-        return Quote.of(value.isTextual() || value.isBoolean() ? field + ": " + value.asText() : field);
+        return Messages.of(value.isTextual() || value.isBoolean() ? field + ": " + value.asText() : field);
     }
 
     /** Returns whether the change makes a mirror an ordinary stream. */

@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.conf.ConfBlock.Place;
 import io.stretchc.compiler.conf.ConfBlock.Unset;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -64,7 +64,7 @@ public final class ConfReader {
     public interface Files {
         /** The text of a file, by its path from where the server runs; null if it is not at hand. */
         @Nullable
-        String text(String path) throws ConfFault;
+        String text(String path) throws ConfException;
     }
 
     /**
@@ -92,7 +92,7 @@ public final class ConfReader {
      *
      * @param file its path, from which those of included files go out
      */
-    public ConfBlock read(String file, String text) throws ConfFault {
+    public ConfBlock read(String file, String text) throws ConfException {
         reading.clear();
         reading.push(file);
         return new Text(file, text).read();
@@ -133,7 +133,7 @@ public final class ConfReader {
             this.text = text;
         }
 
-        ConfBlock read() throws ConfFault {
+        ConfBlock read() throws ConfException {
             var top = new ConfBlock();
             blanks(true);
             boolean braces = next() == '{';
@@ -153,7 +153,7 @@ public final class ConfReader {
             return at < text.length() ? text.charAt(at) : 0;
         }
 
-        private void enter(ConfBlock block) throws ConfFault {
+        private void enter(ConfBlock block) throws ConfException {
             around.push(block);
             if (around.size() > DEEPEST) {
                 throw fault(at, "blocks are nested deeper than %s.", DEEPEST);
@@ -165,7 +165,7 @@ public final class ConfReader {
          *
          * @param top whether they are those of the file itself, each of which has its value on the line of its `:`
          */
-        private void entries(ConfBlock block, boolean inBraces, boolean top) throws ConfFault {
+        private void entries(ConfBlock block, boolean inBraces, boolean top) throws ConfException {
             int from = at;
             enter(block);
             for (blanks(true); next() != '}' && next() != 0; blanks(true)) {
@@ -179,7 +179,7 @@ public final class ConfReader {
             around.pop();
         }
 
-        private void entry(ConfBlock block, boolean top) throws ConfFault {
+        private void entry(ConfBlock block, boolean top) throws ConfException {
             int from = at;
             boolean quoted = next() == '"' || next() == '\'';
             String name = quoted ? upTo(String.valueOf(next())) : name();
@@ -207,7 +207,7 @@ public final class ConfReader {
         }
 
         /** A name without quotes: it ends at a blank, {@code =} or {@code :}, and nowhere else. */
-        private String name() throws ConfFault {
+        private String name() throws ConfException {
             String name = word(at, " \t\r\n:=");
             if (name.isEmpty() || ",;]/".indexOf(name.charAt(0)) >= 0) {
                 throw fault(at, "a name is missing before `%s`.", text.charAt(at));
@@ -217,7 +217,7 @@ public final class ConfReader {
         }
 
         /** Reads what must stand between a value and the next one: a new line or a separator. */
-        private void ended(String closing, String separators) throws ConfFault {
+        private void ended(String closing, String separators) throws ConfException {
             blanks(false);
             if (next() == 0 || closing.indexOf(next()) >= 0) {
                 return;
@@ -228,7 +228,7 @@ public final class ConfReader {
             at++;
         }
 
-        private void include(ConfBlock block, int from) throws ConfFault {
+        private void include(ConfBlock block, int from) throws ConfException {
             while (next() == ' ' || next() == '\t') {
                 at++;
             }
@@ -265,7 +265,7 @@ public final class ConfReader {
             });
         }
 
-        private Object value() throws ConfFault {
+        private Object value() throws ConfException {
             int from = at;
             Object value = read(from);
             if (value instanceof String read && read.indexOf('\uFFFD') >= 0) {
@@ -274,7 +274,7 @@ public final class ConfReader {
             return value;
         }
 
-        private Object read(int from) throws ConfFault {
+        private Object read(int from) throws ConfException {
             return switch (next()) {
                 case '{' -> block();
                 case '[' -> list(from);
@@ -299,14 +299,14 @@ public final class ConfReader {
             };
         }
 
-        private ConfBlock block() throws ConfFault {
+        private ConfBlock block() throws ConfException {
             at++;
             var block = new ConfBlock();
             entries(block, true, false);
             return block;
         }
 
-        private List<Object> list(int from) throws ConfFault {
+        private List<Object> list(int from) throws ConfException {
             at++;
             var list = new ArrayList<Object>();
             enter(new ConfBlock());
@@ -331,7 +331,7 @@ public final class ConfReader {
          * Reads a value that begins like a number. A whole number before {@code ]} is none: there, the bracket belongs to the
          * text.
          */
-        private Object number(int from) throws ConfFault {
+        private Object number(int from) throws ConfException {
             Matcher number = NUMBER.matcher(text).region(from, text.length());
             if (number.lookingAt()) {
                 at = number.end();
@@ -348,7 +348,7 @@ public final class ConfReader {
             return pooled(word.indexOf('\\') < 0 ? unquoted(word) : unescaped());
         }
 
-        private Object scalar(String word, int from) throws ConfFault {
+        private Object scalar(String word, int from) throws ConfException {
             if (word.charAt(0) == '$') {
                 return word.startsWith("$2a$") ? word : variable(word.substring(1), from);
             }
@@ -359,7 +359,7 @@ public final class ConfReader {
             };
         }
 
-        private Object variable(String name, int from) throws ConfFault {
+        private Object variable(String name, int from) throws ConfException {
             for (ConfBlock block : around) {
                 Object value = block.get(name);
                 if (value != null) {
@@ -376,12 +376,12 @@ public final class ConfReader {
                 try {
                     Object read = new Text("$" + name, "value=" + value).read().get("value");
                     return read == null ? "" : read;
-                } catch (ConfFault e) {
-                    broken.putIfAbsent(name, Quote.text("""
+                } catch (ConfException e) {
+                    broken.putIfAbsent(name, Messages.text("""
                             %s: nats-server cannot read the value of the environment variable `%s`: without quotes, it
                             takes blanks, commas, brackets and `$` in it for a part of the configuration. Put quotes into
                             the value, as in %s='"..."', with a backslash before each `"` and `\\` inside.
-                            """, place(from), name, Quote.plain(name)));
+                            """, place(from), name, Messages.plain(name)));
                 } finally {
                     variables.pop();
                 }
@@ -412,14 +412,14 @@ public final class ConfReader {
         }
 
         /** A value without quotes has the escapes of one in double quotes, and is always a text then. */
-        private String unescaped() throws ConfFault {
+        private String unescaped() throws ConfException {
             String value = escaped(ENDS);
             unquoted("");
             return value;
         }
 
         /** The text in quotes that know no escapes. */
-        private String upTo(String closing) throws ConfFault {
+        private String upTo(String closing) throws ConfException {
             int end = text.indexOf(closing, at + 1);
             if (end < 0) {
                 String what = closing.length() == 1 ? "closing `" + closing + "`" : "`)` on a line of its own";
@@ -430,7 +430,7 @@ public final class ConfReader {
             return inside;
         }
 
-        private String quoted(int from) throws ConfFault {
+        private String quoted(int from) throws ConfException {
             at++;
             String value = escaped("\"");
             if (at++ == text.length()) {
@@ -440,7 +440,7 @@ public final class ConfReader {
         }
 
         /** The text up to one of these characters, with what its escapes stand for. */
-        private String escaped(String ends) throws ConfFault {
+        private String escaped(String ends) throws ConfException {
             var out = new StringBuilder();
             while (at < text.length() && ends.indexOf(text.charAt(at)) < 0) {
                 char c = text.charAt(at++);
@@ -450,7 +450,7 @@ public final class ConfReader {
             return out.toString();
         }
 
-        private char escape() throws ConfFault {
+        private char escape() throws ConfException {
             char c = at < text.length() ? text.charAt(at++) : ' ';
             int known = "\"\\tnr".indexOf(c);
             certain &= known == 0 || known == 1;
@@ -503,8 +503,8 @@ public final class ConfReader {
         }
 
         @FormatMethod
-        private ConfFault fault(int position, @FormatString String why, Object... values) {
-            return new ConfFault(file, line(Math.min(position, text.length())), Quote.text(why, values));
+        private ConfException fault(int position, @FormatString String why, Object... values) {
+            return new ConfException(file, line(Math.min(position, text.length())), Messages.text(why, values));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.stretchc.compiler.conf;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -103,6 +103,6 @@ public final class YamlText {
     }
 
     private static String scalar(String value) {
-        return PLAIN.matcher(value).matches() && !WORD.matcher(value).matches() ? value : Quote.json(value);
+        return PLAIN.matcher(value).matches() && !WORD.matcher(value).matches() ? value : Messages.json(value);
     }
 }

@@ -55,7 +55,7 @@ public record OutputDirectory(Path root, String topology) {
      * not, files that are not in the manifest are not added to it, so that a later compile neither misses nor removes
      * them
      */
-    public List<Change> changes(SortedMap<String, String> files, boolean whole) throws OutputFault {
+    public List<Change> changes(SortedMap<String, String> files, boolean whole) throws OutputException {
         reachable();
         Manifest old = manifest();
         var changes = new ArrayList<Change>();
@@ -98,15 +98,15 @@ public record OutputDirectory(Path root, String topology) {
         try {
             all.removeAll(manifest().warnings());
             return all;
-        } catch (OutputFault e) {
+        } catch (OutputException e) {
             return new TreeSet<>(); // whoever writes the directory is told
         }
     }
 
     /** Checks that a file in the way was written by a compile: the manifest or its first line says so. */
-    private void ours(String path, String text, Manifest old) throws OutputFault {
+    private void ours(String path, String text, Manifest old) throws OutputException {
         if (!old.files().containsKey(path) && !text.startsWith(MADE)) {
-            throw OutputFault.of(Code.FS104, """
+            throw OutputException.of(Code.FS104, """
                     The file %s is in the way, and stretchc did not write it.
 
                     Move it elsewhere, or use another `--out`.""", root.resolve(path));
@@ -114,7 +114,7 @@ public record OutputDirectory(Path root, String topology) {
     }
 
     /** Makes the changes. All new content is on disk before the first file is replaced. */
-    public void apply(List<Change> changes) throws OutputFault {
+    public void apply(List<Change> changes) throws OutputException {
         if (changes.isEmpty()) {
             return;
         }
@@ -194,18 +194,18 @@ public record OutputDirectory(Path root, String topology) {
         return whole ? Manifest.of(topology, digests) : new Manifest(topology, digests, old.warnings());
     }
 
-    private Manifest manifest() throws OutputFault {
+    private Manifest manifest() throws OutputException {
         String text = read(Manifest.NAME);
         if (text == null) {
             return Manifest.of(topology, new TreeMap<>());
         }
         Path file = root.resolve(Manifest.NAME);
-        Manifest manifest = Manifest.parse(text).orElseThrow(() -> OutputFault.of(Code.FS101, """
+        Manifest manifest = Manifest.parse(text).orElseThrow(() -> OutputException.of(Code.FS101, """
                         The manifest %s is damaged.
 
                         Restore it, or remove it; without it, no file of a former compile is removed.""", file));
         if (!manifest.topology().equals(topology)) {
-            throw OutputFault.of(Code.FS102, """
+            throw OutputException.of(Code.FS102, """
                     The directory %s was compiled from `%s`, not from `%s`.
 
                     Give the clusters different names or use another `--out`; if the topology file was renamed, write its
@@ -217,12 +217,12 @@ public record OutputDirectory(Path root, String topology) {
     private @Nullable String readQuietly(String path) {
         try {
             return read(path);
-        } catch (OutputFault e) {
+        } catch (OutputException e) {
             return null;
         }
     }
 
-    private @Nullable String read(String path) throws OutputFault {
+    private @Nullable String read(String path) throws OutputException {
         guard(path);
         Path file = root.resolve(path);
         try {
@@ -253,7 +253,7 @@ public record OutputDirectory(Path root, String topology) {
     }
 
     /** Checks that the directory can be created: some ancestor must be a directory, not a file. */
-    private void reachable() throws OutputFault {
+    private void reachable() throws OutputException {
         @Nullable Path nearest = root.toAbsolutePath();
         while (nearest != null && !Files.exists(nearest)) {
             nearest = nearest.getParent();
@@ -264,11 +264,11 @@ public record OutputDirectory(Path root, String topology) {
     }
 
     /** Checks that every parent of a file is a real directory: through a link, files elsewhere would be replaced. */
-    private void guard(String path) throws OutputFault {
+    private void guard(String path) throws OutputException {
         @Nullable Path directory = root.resolve(path).getParent();
         while (directory != null && directory.startsWith(root)) {
             if (Files.isSymbolicLink(directory)) {
-                throw OutputFault.of(Code.FS101, """
+                throw OutputException.of(Code.FS101, """
                         The output directory %s is a symbolic link; stretchc never writes through one.
 
                         Replace it by a directory, or name its target with `--out`.""", directory);
@@ -280,13 +280,13 @@ public record OutputDirectory(Path root, String topology) {
         }
     }
 
-    private OutputFault unreachable(IOException e) {
+    private OutputException unreachable(IOException e) {
         String why = e instanceof AccessDeniedException denied
                 ? "permission for " + denied.getFile() + " is denied"
                 : e instanceof FileAlreadyExistsException exists
                         ? exists.getFile() + " is not a directory"
                         : Objects.toString(e.getMessage(), e.getClass().getSimpleName());
-        return OutputFault.of(Code.FS101, """
+        return OutputException.of(Code.FS101, """
                 The output directory %s cannot be used: %s.
 
                 Check that it is a directory with write permission, or name another one with `--out`.""", root, why);

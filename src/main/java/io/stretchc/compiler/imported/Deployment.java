@@ -3,8 +3,8 @@ package io.stretchc.compiler.imported;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Place;
-import io.stretchc.compiler.conf.ConfFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.schema.JsonView;
 import io.stretchc.language.syntax.YamlReader;
 import io.stretchc.language.topology.ServerVersion;
@@ -76,7 +76,7 @@ public final class Deployment {
      * @param cluster the name of the release of the Helm chart, which its values do not have; null if it is not known
      * @return null if the file is none of this kind
      */
-    public static @Nullable List<Started> in(String file, String text, @Nullable String cluster) throws ConfFault {
+    public static @Nullable List<Started> in(String file, String text, @Nullable String cluster) throws ConfException {
         var deployment = new Deployment(file, cluster);
         if (file.endsWith(".service")) {
             deployment.unit(text);
@@ -94,7 +94,7 @@ public final class Deployment {
         return known ? deployment.servers : null;
     }
 
-    private boolean document(JsonNode node, int depth) throws ConfFault {
+    private boolean document(JsonNode node, int depth) throws ConfException {
         if (manifests.take(node)) {
             return true;
         }
@@ -109,7 +109,7 @@ public final class Deployment {
         if (node.has("natsbox")
                 || node.at("/nats/jetstream/memStorage").isObject()
                 || node.at("/nats/image").isValueNode()) {
-            throw new ConfFault(
+            throw new ConfException(
                     file,
                     "these are values of an older Helm chart. Import the configuration that it makes of them:"
                             + " `kubectl get configmap -o yaml` shows it.");
@@ -134,7 +134,7 @@ public final class Deployment {
         }
     }
 
-    private void compose(JsonNode root) throws ConfFault {
+    private void compose(JsonNode root) throws ConfException {
         for (Map.Entry<String, JsonNode> e : root.path("services").properties()) {
             JsonNode service = e.getValue();
             if (!server(service)) {
@@ -143,14 +143,14 @@ public final class Deployment {
             List<String> words = arguments(service, "entrypoint", "command");
             CommandLine options = CommandLine.of(words);
             if (words.isEmpty() && mounts(service).isEmpty()) {
-                throw new ConfFault(file, Quote.text("""
+                throw new ConfException(file, Messages.text("""
                         the service `%s` runs with the configuration that its image has. Copy it from the container, and
                         import the copy.""", e.getKey()));
             }
             String inside = words.isEmpty() ? "nats-server.conf" : options.file();
             Mounted mounted = inside == null ? new Mounted(null, null) : mounted(service, root, inside);
             if (mounted == null) {
-                throw new ConfFault(file, Quote.text("""
+                throw new ConfException(file, Messages.text("""
                         the service `%s` reads `%s`, which is in its container. Copy it from there, and import the copy.
                         """, e.getKey(), inside));
             }

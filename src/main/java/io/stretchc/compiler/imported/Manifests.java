@@ -1,8 +1,8 @@
 package io.stretchc.compiler.imported;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.compiler.conf.ConfFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ final class Manifests {
     }
 
     /** The servers; without pods, one for each configuration. */
-    List<Deployment.Started> servers(String file) throws ConfFault {
+    List<Deployment.Started> servers(String file) throws ConfException {
         var servers = new ArrayList<Deployment.Started>();
         for (JsonNode workload : workloads) {
             JsonNode container = container(workload).orElseThrow();
@@ -69,7 +69,7 @@ final class Manifests {
         return servers;
     }
 
-    private Deployment.Started pod(String file, JsonNode container, String name) throws ConfFault {
+    private Deployment.Started pod(String file, JsonNode container, String name) throws ConfException {
         var environment = new TreeMap<>(Map.of("HOSTNAME", name));
         for (JsonNode variable : container.path("env")) {
             boolean own = variable.at("/valueFrom/fieldRef/fieldPath").asText().equals("metadata.name");
@@ -95,7 +95,7 @@ final class Manifests {
                 return new Deployment.Started(name, texts.get(key), null, texts, environment, options, image);
             }
         }
-        throw new ConfFault(file, Quote.text("""
+        throw new ConfException(file, Messages.text("""
                 the pod `%s` reads `%s`, whose ConfigMap is not here. Put both into one file, with a line `---` between
                 them.""", name, path));
     }

@@ -4,12 +4,12 @@ import io.stretchc.compiler.compile.ConfText;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.RouteLogin;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Setting;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,7 @@ public record SecretFiles(
     private static boolean readsAsWritten(String value) {
         try {
             return value.equals(ConfReader.plain().read("", "value=" + value).get("value"));
-        } catch (ConfFault e) {
+        } catch (ConfException e) {
             return false;
         }
     }
@@ -128,7 +128,7 @@ public record SecretFiles(
 
     /** A text as it stands in an address. */
     static String encoded(String text) {
-        return Quote.percent(text, "-._~");
+        return Messages.percent(text, "-._~");
     }
 
     /** What stands before the host in the first address with a login; null if there is none. */

@@ -8,7 +8,7 @@ import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfMeaning;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.platform.json.JsonResult;
 import java.util.ArrayList;
@@ -123,7 +123,9 @@ final class StreamImport {
             out.put("# left", "The topology has no key for: " + String.join(", ", left) + ".");
         }
         if (!redacted.isEmpty()) {
-            out.put("# redacted", "Left out as possible secrets, and kept on the server: " + Quote.all(redacted) + ".");
+            out.put(
+                    "# redacted",
+                    "Left out as possible secrets, and kept on the server: " + Messages.all(redacted) + ".");
         }
         return bucket(out);
     }

@@ -8,7 +8,7 @@ import static io.stretchc.compiler.imported.ServerImport.putSome;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Place;
 import io.stretchc.compiler.conf.YamlText;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownSettings;
 import java.util.ArrayList;
@@ -396,7 +396,7 @@ public final class TopologyImport {
     }
 
     private static String some(Collection<String> names) {
-        return Quote.some(names, 5, 5);
+        return Messages.some(names, 5, 5);
     }
 
     /** The names of the clusters that these servers are in. */

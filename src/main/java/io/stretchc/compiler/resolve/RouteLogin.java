@@ -1,6 +1,6 @@
 package io.stretchc.compiler.resolve;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Setting;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +41,7 @@ public final class RouteLogin {
         return cluster.servers().stream()
                 .flatMap(s -> Stream.ofNullable(variable(s)))
                 .findFirst()
-                .map(v -> Quote.text("""
+                .map(v -> Messages.text("""
                         The addresses of the routes change. Servers read them from the variable `%s`, which only the hosts have:
                         first give it the new list, which stands in each compiled configuration, with the login.""", v));
     }

@@ -20,7 +20,7 @@ record Apt(ProcessRunner runner, SearchPath path, Path area) {
 
     /** Reads the package list of a suite into {@code area}, an empty directory. */
     static Apt of(ProcessRunner runner, SearchPath path, AptSources mirror, String suite, Path area)
-            throws SourceFault, IOException {
+            throws BinarySourceException, IOException {
         var apt = new Apt(runner, path, area);
         Files.createDirectories(area.resolve("state/lists/partial"));
         Files.createDirectories(area.resolve("cache/archives/partial"));
@@ -30,7 +30,7 @@ record Apt(ProcessRunner runner, SearchPath path, Path area) {
         // apt before 2.1.15 has no Error-Mode: it only warns about a list that it could not download
         if (Directories.list(area.resolve("state/lists")).stream()
                 .noneMatch(f -> f.toString().contains("_Packages"))) {
-            throw new SourceFault("apt-get update left no package list");
+            throw new BinarySourceException("apt-get update left no package list");
         }
         return apt;
     }
@@ -42,7 +42,7 @@ record Apt(ProcessRunner runner, SearchPath path, Path area) {
     }
 
     /** Returns the versions of the package, as Debian writes them. */
-    List<String> versions() throws SourceFault {
+    List<String> versions() throws BinarySourceException {
         return madison(run("apt-cache", LOOKUP_LIMIT, "madison", PACKAGE).out());
     }
 
@@ -57,22 +57,22 @@ record Apt(ProcessRunner runner, SearchPath path, Path area) {
     }
 
     /** Downloads the package and unpacks it, without installing it. */
-    Path unpacked(String debianVersion) throws SourceFault, IOException {
+    Path unpacked(String debianVersion) throws BinarySourceException, IOException {
         run("apt-get", UPDATE_LIMIT, "download", PACKAGE + "=" + debianVersion);
         Path root = area.resolve("unpacked");
         Path file = Directories.list(area).stream()
                 .filter(f -> f.toString().endsWith(".deb"))
                 .findFirst()
-                .orElseThrow(() -> new SourceFault("apt-get download left no package"));
+                .orElseThrow(() -> new BinarySourceException("apt-get download left no package"));
         ProcessResult result = runner.run(
                 List.of(path.need("dpkg-deb"), "--extract", file.toString(), root.toString()), area, LOOKUP_LIMIT);
         if (!result.ok()) {
-            throw new SourceFault("dpkg-deb: " + result.reason());
+            throw new BinarySourceException("dpkg-deb: " + result.reason());
         }
         return root;
     }
 
-    private ProcessResult run(String program, Duration limit, String... arguments) throws SourceFault {
+    private ProcessResult run(String program, Duration limit, String... arguments) throws BinarySourceException {
         var command = new ArrayList<String>();
         command.add(path.need(program));
         command.addAll(List.of("-q", "-c", area.resolve("apt.conf").toString()));
@@ -90,7 +90,7 @@ record Apt(ProcessRunner runner, SearchPath path, Path area) {
         command.addAll(List.of(arguments));
         ProcessResult result = runner.run(command, area, limit);
         if (!result.ok()) {
-            throw new SourceFault(program + " " + arguments[0] + ": " + result.reason());
+            throw new BinarySourceException(program + " " + arguments[0] + ": " + result.reason());
         }
         return result;
     }

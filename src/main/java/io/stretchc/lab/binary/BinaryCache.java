@@ -39,10 +39,10 @@ final class BinaryCache {
     }
 
     /** Returns the cache that the environment names: {@code STRETCHC_CACHE}, otherwise the user's cache directory. */
-    static BinaryCache of(Map<String, String> environment) throws BinaryFault {
+    static BinaryCache of(Map<String, String> environment) throws BinaryException {
         return Directories.named(environment, "STRETCHC_CACHE", "XDG_CACHE_HOME", ".cache")
                 .map(BinaryCache::new)
-                .orElseThrow(() -> new BinaryFault(
+                .orElseThrow(() -> new BinaryException(
                         "The cache of nats-server binaries has no directory: HOME is not set.",
                         List.of(),
                         "Set STRETCHC_CACHE to a directory."));
@@ -65,11 +65,11 @@ final class BinaryCache {
 
     /** Work to do while no other process or thread changes the binary of the same release. */
     interface Work<T> {
-        T run() throws BinaryFault;
+        T run() throws BinaryException;
     }
 
     /** Does the work under the lock of the release, and reports progress when it has to wait for the lock. */
-    <T> T alone(ServerVersion version, Consumer<String> progress, Work<T> work) throws BinaryFault {
+    <T> T alone(ServerVersion version, Consumer<String> progress, Work<T> work) throws BinaryException {
         Path place = place(version);
         ReentrantLock threads = THREADS.computeIfAbsent(place, p -> new ReentrantLock());
         threads.lock();
@@ -96,7 +96,7 @@ final class BinaryCache {
     }
 
     /** Moves a file into the cache if it is the wanted release. The caller must hold the lock ({@link #alone}). */
-    Path install(ServerVersion version, Path file, VersionProbe probe) throws SourceFault, IOException {
+    Path install(ServerVersion version, Path file, VersionProbe probe) throws BinarySourceException, IOException {
         Path place = place(version);
         Path temporary = Files.createTempFile(Objects.requireNonNull(place.getParent()), ".nats-server-", ".tmp");
         try {
@@ -106,7 +106,7 @@ final class BinaryCache {
             }
             VersionProbe.Answer answer = probe.ask(temporary);
             if (!version.equals(answer.version())) {
-                throw new SourceFault(
+                throw new BinarySourceException(
                         answer.version() == null
                                 ? "the file that it gave is not usable: " + answer.problem()
                                 : "the file that it gave is " + answer.version() + ", not " + version);
@@ -136,8 +136,8 @@ final class BinaryCache {
         return place.resolveSibling("nats-server.sha256");
     }
 
-    BinaryFault unusable(IOException e) {
-        return new BinaryFault(
+    BinaryException unusable(IOException e) {
+        return new BinaryException(
                 "The cache of nats-server binaries, " + binaries + ", is not usable: " + Reason.of(e) + ".",
                 List.of(),
                 "Make it a directory that you can write to, or set STRETCHC_CACHE to another directory.");

@@ -1,6 +1,6 @@
 package io.stretchc.lab.binary;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import java.io.File;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public final class BinaryFinder {
      * @throws BinaryFault when there is no directory for the cache
      */
     public BinaryFinder(Map<String, String> environment, Consumer<String> progress, InstantSource clock)
-            throws BinaryFault {
+            throws BinaryException {
         this(
                 environment,
                 progress,
@@ -60,7 +60,7 @@ public final class BinaryFinder {
             InstantSource clock,
             Map<SourceName, BinarySource> sources,
             Duration answerLimit)
-            throws BinaryFault {
+            throws BinaryException {
         this.progress = progress;
         this.clock = clock;
         this.sources = new TreeMap<>(sources);
@@ -74,24 +74,24 @@ public final class BinaryFinder {
      *
      * @throws BinaryFault when {@code STRETCHC_NATS_SERVER} names something that is not a usable nats-server
      */
-    public Optional<ServerBinary> find(WantedVersion wanted) throws BinaryFault {
+    public Optional<ServerBinary> find(WantedVersion wanted) throws BinaryException {
         return candidates.first(wanted, progress);
     }
 
     /** Returns all binaries on this machine, in the order in which they are considered; never downloads one. */
-    public List<ServerBinary> findAll() throws BinaryFault {
+    public List<ServerBinary> findAll() throws BinaryException {
         return candidates.all(progress);
     }
 
     /** Returns a binary that is on this machine, otherwise downloads it from the first source that has it. */
-    public ServerBinary fetch(WantedVersion wanted) throws BinaryFault {
+    public ServerBinary fetch(WantedVersion wanted) throws BinaryException {
         var notes = new ArrayList<String>();
         Optional<ServerBinary> here = candidates.first(wanted, progress.andThen(notes::add));
         if (here.isPresent()) {
             return here.get();
         }
         if (wanted.line()) {
-            throw new BinaryFault(
+            throw new BinaryException(
                     "There is no nats-server " + wanted + ".x on this machine, and only a full version can be fetched.",
                     notes,
                     "Name a release, such as " + wanted + ".1.");
@@ -108,7 +108,7 @@ public final class BinaryFinder {
      * Downloads a release from one source, even when it is on this machine already, and replaces the file in the
      * cache.
      */
-    public ServerBinary fetchFrom(SourceName name, ServerVersion version) throws BinaryFault {
+    public ServerBinary fetchFrom(SourceName name, ServerVersion version) throws BinaryException {
         return cache.alone(version, progress, () -> obtain(version, List.of(name), List.of()));
     }
 
@@ -118,7 +118,7 @@ public final class BinaryFinder {
     }
 
     private ServerBinary obtain(ServerVersion version, Collection<SourceName> from, List<String> notes)
-            throws BinaryFault {
+            throws BinaryException {
         var reasons = new ArrayList<>(notes);
         for (SourceName source : from) {
             String title = source.title();
@@ -128,22 +128,23 @@ public final class BinaryFinder {
                 Path place = cache.install(
                         version, Objects.requireNonNull(sources.get(source)).get(version, work.path), probe);
                 progress.accept("nats-server " + version + ": fetched from " + title + ", in "
-                        + Quote.seconds(Duration.between(start, clock.instant()).toNanos()));
+                        + Messages.seconds(
+                                Duration.between(start, clock.instant()).toNanos()));
                 return new ServerBinary(place, version, Origin.CACHE);
-            } catch (ChecksumFault e) {
-                throw new BinaryFault(
+            } catch (ChecksumException e) {
+                throw new BinaryException(
                         "nats-server " + version + " was not installed: the download has the wrong checksum.",
                         List.of(title + ": " + e.getMessage()),
                         "It is damaged or was tampered with, so no other source was tried. Check any proxy or mirror, then"
                                 + " try again: stretchc lab fetch " + version);
-            } catch (SourceFault e) {
+            } catch (BinarySourceException e) {
                 reasons.add(title + ": " + e.getMessage());
                 progress.accept("nats-server " + version + ": not available from " + title + ": " + e.getMessage());
             } catch (IOException e) {
                 throw cache.unusable(e);
             }
         }
-        throw new BinaryFault("nats-server " + version + " could not be fetched.", reasons, byHand(version));
+        throw new BinaryException("nats-server " + version + " could not be fetched.", reasons, byHand(version));
     }
 
     private String[] byHand(ServerVersion version) {

@@ -38,12 +38,12 @@ final class DebianSource implements BinarySource {
     }
 
     @Override
-    public Path get(ServerVersion version, Path work) throws SourceFault, IOException {
+    public Path get(ServerVersion version, Path work) throws BinarySourceException, IOException {
         var path = new SearchPath(environment);
         path.need("apt-get");
         AptSources mirror = AptSources.debian(AptSources.read(etc))
-                .orElseThrow(
-                        () -> new SourceFault("apt has no package source for Debian's main archive on this machine"));
+                .orElseThrow(() -> new BinarySourceException(
+                        "apt has no package source for Debian's main archive on this machine"));
         var own = new TreeMap<>(environment);
         own.put("LC_ALL", "C");
         var runner = new ProcessRunner(own);
@@ -62,7 +62,7 @@ final class DebianSource implements BinarySource {
             List<String> other = known.getOrDefault(suite, List.of());
             has.add(suite + " has " + (other.isEmpty() ? "none" : String.join(", ", other)));
         }
-        throw new SourceFault("no Debian suite has this version: " + String.join("; ", has));
+        throw new BinarySourceException("no Debian suite has this version: " + String.join("; ", has));
     }
 
     /** Returns the suites that may have a version, the most likely first. */
@@ -88,11 +88,11 @@ final class DebianSource implements BinarySource {
         return (revision < 0 ? text : text.substring(0, revision)).replaceFirst("\\+(ds|dfsg)[0-9.]*$", "");
     }
 
-    private static Path executable(Path root) throws SourceFault {
+    private static Path executable(Path root) throws BinarySourceException {
         return Stream.of("usr/sbin/nats-server", "usr/bin/nats-server")
                 .map(root::resolve)
                 .filter(f -> Files.isRegularFile(f, LinkOption.NOFOLLOW_LINKS))
                 .findFirst()
-                .orElseThrow(() -> new SourceFault("the package contains no nats-server executable"));
+                .orElseThrow(() -> new BinarySourceException("the package contains no nats-server executable"));
     }
 }

@@ -32,7 +32,7 @@ final class Download {
     }
 
     /** Writes the content of the address into a file. */
-    void to(Path file, URI address, Duration limit, long most) throws SourceFault {
+    void to(Path file, URI address, Duration limit, long most) throws BinarySourceException {
         var builder = HttpClient.newBuilder().connectTimeout(CONNECT_LIMIT).followRedirects(HttpClient.Redirect.NORMAL);
         EnvironmentProxy.configure(builder, environment);
         HttpClient client = builder.build();
@@ -48,23 +48,24 @@ final class Download {
         Threads.start("download", download);
         int status = await(download, limit);
         if (status != 200) {
-            throw new SourceFault("the server answered " + status + " for " + address);
+            throw new BinarySourceException("the server answered " + status + " for " + address);
         }
     }
 
     /** Waits for the whole download: a time limit of the request would end with the headers. */
-    private static int await(Future<Integer> download, Duration limit) throws SourceFault {
+    private static int await(Future<Integer> download, Duration limit) throws BinarySourceException {
         try {
             return download.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             download.cancel(true);
-            throw new SourceFault("the download did not end within " + limit.toSeconds() + " s");
+            throw new BinarySourceException("the download did not end within " + limit.toSeconds() + " s");
         } catch (InterruptedException e) {
             download.cancel(true);
             Thread.currentThread().interrupt();
-            throw new SourceFault("interrupted");
+            throw new BinarySourceException("interrupted");
         } catch (ExecutionException e) {
-            throw new SourceFault("not reachable (" + Reason.of(e.getCause() == null ? e : e.getCause()) + ")");
+            throw new BinarySourceException(
+                    "not reachable (" + Reason.of(e.getCause() == null ? e : e.getCause()) + ")");
         }
     }
 }

@@ -36,7 +36,7 @@ final class EnvironmentProxy extends ProxySelector {
      *
      * @throws SourceFault if the proxy cannot be used; it is never bypassed
      */
-    static void configure(HttpClient.Builder client, Map<String, String> environment) throws SourceFault {
+    static void configure(HttpClient.Builder client, Map<String, String> environment) throws BinarySourceException {
         String address = variable(environment, "https_proxy");
         if (address.isEmpty()) {
             return;
@@ -57,7 +57,7 @@ final class EnvironmentProxy extends ProxySelector {
                 : value;
     }
 
-    private static URI parse(String address) throws SourceFault {
+    private static URI parse(String address) throws BinarySourceException {
         try {
             URI uri = new URI(address.contains("://") ? address : "http://" + address);
             if (uri.getHost() == null
@@ -72,8 +72,8 @@ final class EnvironmentProxy extends ProxySelector {
     }
 
     /** The address is not quoted, since it may contain a password. */
-    private static SourceFault unusable() {
-        return new SourceFault("https_proxy is not of the form http://[USER:PASSWORD@]HOST[:PORT]");
+    private static BinarySourceException unusable() {
+        return new BinarySourceException("https_proxy is not of the form http://[USER:PASSWORD@]HOST[:PORT]");
     }
 
     @Override

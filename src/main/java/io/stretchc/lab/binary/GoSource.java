@@ -28,7 +28,7 @@ record GoSource(Map<String, String> environment) implements BinarySource {
     private static final Pattern GO_VERSION = Pattern.compile("(?m)^go ?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
 
     @Override
-    public Path get(ServerVersion version, Path work) throws SourceFault {
+    public Path get(ServerVersion version, Path work) throws BinarySourceException {
         Path bin = work.resolve("bin");
         var own = new TreeMap<>(environment);
         own.put("GOBIN", bin.toString());
@@ -49,11 +49,12 @@ record GoSource(Map<String, String> environment) implements BinarySource {
         Optional<int[]> needed = goMod.ok() ? goVersion(read(goMod.out().strip())) : Optional.empty();
         if (installed.isPresent() && needed.isPresent() && Arrays.compare(installed.get(), needed.get()) < 0) {
             String toolchain = text(needed.get());
-            throw new SourceFault("it needs Go " + toolchain + ", but this machine has Go " + text(installed.get())
-                    + ". Install a newer Go, or let Go download it: GOTOOLCHAIN=go" + toolchain
-                    + " stretchc lab fetch " + version + " --from go");
+            throw new BinarySourceException(
+                    "it needs Go " + toolchain + ", but this machine has Go " + text(installed.get())
+                            + ". Install a newer Go, or let Go download it: GOTOOLCHAIN=go" + toolchain
+                            + " stretchc lab fetch " + version + " --from go");
         }
-        throw new SourceFault(result.reason());
+        throw new BinarySourceException(result.reason());
     }
 
     /** The text of a file; empty if it cannot be read, since it only serves to explain a failure. */

@@ -1,6 +1,6 @@
 package io.stretchc.lab.binary;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 record LocalBinaries(Map<String, String> environment, BinaryCache cache, VersionProbe probe) {
     static final String VARIABLE = "STRETCHC_NATS_SERVER";
     /** Returns the first binary of the wanted version. */
-    Optional<ServerBinary> first(WantedVersion wanted, Consumer<String> notes) throws BinaryFault {
+    Optional<ServerBinary> first(WantedVersion wanted, Consumer<String> notes) throws BinaryException {
         return search(wanted::matches, notes, binary -> {
             boolean other = !wanted.matches(binary.version());
             if (other) {
@@ -33,7 +33,7 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
     }
 
     /** Returns all binaries. */
-    List<ServerBinary> all(Consumer<String> notes) throws BinaryFault {
+    List<ServerBinary> all(Consumer<String> notes) throws BinaryException {
         var all = new ArrayList<ServerBinary>();
         search(version -> true, notes, binary -> !all.add(binary));
         return all;
@@ -45,7 +45,8 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
      * @param cached which releases of the cache are asked
      */
     private Optional<ServerBinary> search(
-            Predicate<ServerVersion> cached, Consumer<String> notes, Predicate<ServerBinary> taken) throws BinaryFault {
+            Predicate<ServerVersion> cached, Consumer<String> notes, Predicate<ServerBinary> taken)
+            throws BinaryException {
         for (Path file : checkedNames()) {
             ServerBinary binary = named(file);
             if (taken.test(binary)) {
@@ -77,7 +78,7 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
     }
 
     /** Returns a binary that was named and therefore must work. */
-    private ServerBinary named(Path file) throws BinaryFault {
+    private ServerBinary named(Path file) throws BinaryException {
         VersionProbe.Answer answer = probe.ask(file);
         ServerVersion version = answer.version();
         if (version == null) {
@@ -97,7 +98,7 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
     }
 
     /** Returns the paths in the variable. All must exist, wherever in the list the wanted one is. */
-    private List<Path> checkedNames() throws BinaryFault {
+    private List<Path> checkedNames() throws BinaryException {
         List<Path> named = SearchPath.split(environment.getOrDefault(VARIABLE, ""));
         for (Path file : named) {
             String problem = VersionProbe.problem(file);
@@ -108,10 +109,10 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
         return named;
     }
 
-    private static BinaryFault broken(Path file, String problem) {
-        return new BinaryFault(
-                "The nats-server binary " + Quote.of(file) + ", named by " + VARIABLE + ", cannot be used: " + problem
-                        + ".",
+    private static BinaryException broken(Path file, String problem) {
+        return new BinaryException(
+                "The nats-server binary " + Messages.of(file) + ", named by " + VARIABLE + ", cannot be used: "
+                        + problem + ".",
                 List.of(),
                 "Name an executable nats-server of a released version, or leave it out.");
     }

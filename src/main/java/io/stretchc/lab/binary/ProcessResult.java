@@ -1,6 +1,6 @@
 package io.stretchc.lab.binary;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 
 /**
@@ -27,11 +27,11 @@ public record ProcessResult(Ending ending, int exit, String out, String err) {
     /** Returns why it is not {@link #ok}: half a sentence for a message. */
     public String reason() {
         return switch (ending) {
-            case NOT_STARTED -> "it cannot be started: " + Quote.sentence(err);
+            case NOT_STARTED -> "it cannot be started: " + Messages.sentence(err);
             case TIMED_OUT -> "it did not end within the time limit";
             case EXITED -> {
                 String said = said();
-                yield said.isEmpty() ? "it ended with exit status " + exit : Quote.sentence(said);
+                yield said.isEmpty() ? "it ended with exit status " + exit : Messages.sentence(said);
             }
         };
     }

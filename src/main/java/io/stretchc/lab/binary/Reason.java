@@ -1,6 +1,6 @@
 package io.stretchc.lab.binary;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.io.FileNotFoundException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
@@ -23,12 +23,12 @@ final class Reason {
             return "there is no such file";
         }
         if (e instanceof FileSystemException f && f.getReason() != null) {
-            return Quote.sentence(f.getReason());
+            return Messages.sentence(f.getReason());
         }
         String message = e.getMessage();
         if (message == null || message.isBlank()) {
             return e.getCause() == null ? e.getClass().getSimpleName() : of(e.getCause());
         }
-        return Quote.sentence(message);
+        return Messages.sentence(message);
     }
 }

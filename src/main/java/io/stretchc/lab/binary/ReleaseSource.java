@@ -47,14 +47,15 @@ record ReleaseSource(URI releases, String platform, Map<String, String> environm
     }
 
     @Override
-    public Path get(ServerVersion version, Path work) throws SourceFault, IOException {
+    public Path get(ServerVersion version, Path work) throws BinarySourceException, IOException {
         var download = new Download(environment);
         URI release = releases.resolve("v" + version + "/");
         String stem = "nats-server-v" + version + "-" + platform;
         Path sums = work.resolve("sums");
         download.to(sums, release.resolve("SHA256SUMS"), SUMS_LIMIT, SUMS_MOST);
         String wanted = digest(Files.readString(sums, StandardCharsets.ISO_8859_1), stem + ".tar.gz")
-                .orElseThrow(() -> new SourceFault("SHA256SUMS of the release lists no archive for " + platform));
+                .orElseThrow(
+                        () -> new BinarySourceException("SHA256SUMS of the release lists no archive for " + platform));
         Path archive = work.resolve("archive");
         download.to(archive, release.resolve(stem + ".tar.gz"), ARCHIVE_LIMIT, ARCHIVE_MOST);
         BinarySource.verify(archive, wanted, "SHA256SUMS of the release");
@@ -62,7 +63,7 @@ record ReleaseSource(URI releases, String platform, Map<String, String> environm
         String tar = new SearchPath(environment).need("tar");
         new ProcessRunner(environment).run(List.of(tar, "-xzf", archive.toString(), entry), work, ARCHIVE_LIMIT);
         if (!Files.isRegularFile(work.resolve(entry), LinkOption.NOFOLLOW_LINKS)) {
-            throw new SourceFault(stem + ".tar.gz contains no " + entry);
+            throw new BinarySourceException(stem + ".tar.gz contains no " + entry);
         }
         return work.resolve(entry);
     }

@@ -49,9 +49,9 @@ final class SearchPath {
     }
 
     /** Returns the program that a shell would run, or fails when there is none. */
-    String need(String program) throws SourceFault {
+    String need(String program) throws BinarySourceException {
         return first(program)
-                .orElseThrow(() -> new SourceFault("there is no `" + program + "` on PATH"))
+                .orElseThrow(() -> new BinarySourceException("there is no `" + program + "` on PATH"))
                 .toString();
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.lab.binary;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ record VersionProbe(ProcessRunner runner, Duration limit) {
                 null,
                 result.ok()
                         ? "it does not answer --version as a nats-server release does: "
-                                + Quote.of(result.out().strip())
+                                + Messages.of(result.out().strip())
                         : "it does not answer --version: " + result.reason());
     }
 

@@ -7,7 +7,7 @@ import io.stretchc.codec.Lines;
 import io.stretchc.codec.Mapping;
 import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
-import io.stretchc.lab.ledger.LedgerFault;
+import io.stretchc.lab.ledger.LedgerException;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.platform.json.JsonResult;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class LedgerCodec {
     }
 
     /** Reads a ledger to its end. */
-    public LedgerIndex read(InputStream in) throws LedgerFault, IOException {
+    public LedgerIndex read(InputStream in) throws LedgerException, IOException {
         var lines = new Lines(in);
         LedgerIndex book = null;
         int number = 1;
@@ -59,16 +59,16 @@ public final class LedgerCodec {
             }
         } catch (FormatException e) {
             if (book == null || !lines.cutOff()) {
-                throw new LedgerFault(
+                throw new LedgerException(
                         "Line " + number + " is not a line that `stretchc lab load` writes: " + e.getMessage() + ".");
             }
             book.tear();
-        } catch (LedgerFault e) {
-            throw new LedgerFault("Line " + number + " contradicts the lines before it: " + e.getMessage()
+        } catch (LedgerException e) {
+            throw new LedgerException("Line " + number + " contradicts the lines before it: " + e.getMessage()
                     + ". A ledger must not be edited.");
         }
         if (book == null) {
-            throw new LedgerFault("It is empty.");
+            throw new LedgerException("It is empty.");
         }
         return book;
     }

@@ -25,19 +25,19 @@ public final class LedgerIndex {
     private boolean torn;
 
     /** Creates an empty index. */
-    public LedgerIndex(Header header) throws LedgerFault {
+    public LedgerIndex(Header header) throws LedgerException {
         this.header = header;
         List<String> streams =
                 header.streams().stream().map(Header.Stream::name).toList();
         if (streams.stream().distinct().count() < streams.size()) {
-            throw new LedgerFault("a stream is named twice");
+            throw new LedgerException("a stream is named twice");
         }
         for (Header.Writer writer : header.writers()) {
             if (!streams.contains(writer.stream())) {
-                throw new LedgerFault("writer " + writer.id() + " has the unknown stream " + writer.stream());
+                throw new LedgerException("writer " + writer.id() + " has the unknown stream " + writer.stream());
             }
             if (writers.put(writer.id(), tracks.size()) != null) {
-                throw new LedgerFault("the writer " + writer.id() + " is named twice");
+                throw new LedgerException("the writer " + writer.id() + " is named twice");
             }
             tracks.add(new Track(writer.id(), streams.indexOf(writer.stream())));
         }
@@ -45,21 +45,21 @@ public final class LedgerIndex {
     }
 
     /** Adds an entry. */
-    public void add(LedgerEntry entry) throws LedgerFault {
+    public void add(LedgerEntry entry) throws LedgerException {
         last = Math.max(last, entry.at());
         if (entry instanceof LedgerEntry.Sent sent) {
             int writer = writer(sent.writer());
             if (writer < 0) {
-                throw new LedgerFault("there is no writer " + sent.writer() + " in the header");
+                throw new LedgerException("there is no writer " + sent.writer() + " in the header");
             }
             Track track = tracks.get(writer);
             if (sent instanceof LedgerEntry.Ack ack && !stream(track).equals(ack.stream())) {
-                throw new LedgerFault("writer " + ack.writer() + " does not send to the stream " + ack.stream());
+                throw new LedgerException("writer " + ack.writer() + " does not send to the stream " + ack.stream());
             }
             track.add(sent);
         } else if (entry instanceof LedgerEntry.Taken taken) {
             if (header.streams().stream().noneMatch(s -> s.name().equals(taken.stream()))) {
-                throw new LedgerFault("there is no stream " + taken.stream() + " in the header");
+                throw new LedgerException("there is no stream " + taken.stream() + " in the header");
             }
             int writer = writer(taken.writer());
             if (writer >= 0 && stream(tracks.get(writer)).equals(taken.stream())) {

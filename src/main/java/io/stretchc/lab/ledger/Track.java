@@ -68,12 +68,12 @@ final class Track {
     }
 
     /** Records what a ledger says about a message. The counters have no gaps, and an outcome follows its attempt. */
-    void add(LedgerEntry.Sent sent) throws LedgerFault {
+    void add(LedgerEntry.Sent sent) throws LedgerException {
         if (sent instanceof LedgerEntry.Attempt && sent.counter() == size() + 1L) {
             messages.add(new Message(sent.at()));
         }
         if (sent.counter() < 1 || sent.counter() > size()) {
-            throw new LedgerFault(
+            throw new LedgerException(
                     "writer " + writer + " has no message " + sent.counter() + " yet, its last is " + size());
         }
         Message message = message(sent.counter());

@@ -6,7 +6,7 @@ import io.stretchc.lab.ledger.Journal;
 import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.ledger.Tally;
-import io.stretchc.language.diag.Fault;
+import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.system.Threads;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -77,7 +77,7 @@ public final class Load {
      * @param watcher receives the progress every second
      * @return the counts, by stream
      */
-    public SortedMap<String, Counted> run(Consumer<LoadProgress> watcher) throws Fault {
+    public SortedMap<String, Counted> run(Consumer<LoadProgress> watcher) throws StretchcException {
         Header header = prepare();
         journal.begin(header);
         ScheduledExecutorService executor = Threads.timers("load", 2);
@@ -114,7 +114,7 @@ public final class Load {
         }
     }
 
-    private Header prepare() throws Fault {
+    private Header prepare() throws StretchcException {
         var streams = new ArrayList<Header.Stream>();
         for (StreamSetup setup : plan.streams()) {
             LoadTransport.Found stream = wire.ensure(setup);
@@ -139,7 +139,7 @@ public final class Load {
         return new Header(plan.run(), wall.instant(), plan.account(), wire.cluster(), streams, names);
     }
 
-    private void connect(Header header, ScheduledExecutorService executor) throws Fault {
+    private void connect(Header header, ScheduledExecutorService executor) throws StretchcException {
         for (LoadSite site : plan.sites()) {
             LoadTransport.Line line = wire.line(
                     site,

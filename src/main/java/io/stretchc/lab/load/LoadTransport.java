@@ -1,7 +1,7 @@
 package io.stretchc.lab.load;
 
 import io.stretchc.lab.ledger.StreamKind;
-import io.stretchc.language.diag.Fault;
+import io.stretchc.language.diag.StretchcException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -13,13 +13,13 @@ public interface LoadTransport extends AutoCloseable {
     String cluster();
 
     /** Makes sure that a stream exists and accepts the messages of the load. */
-    Found ensure(StreamSetup setup) throws Fault;
+    Found ensure(StreamSetup setup) throws StretchcException;
 
     /** Connects the writers of a site, to its own servers if one of them can be reached. */
-    Line line(LoadSite site, Watcher watcher) throws Fault;
+    Line line(LoadSite site, Watcher watcher) throws StretchcException;
 
     /** Opens a durable consumer with explicit acks, and creates it if it is missing. */
-    Tap tap(String stream, String consumer) throws Fault;
+    Tap tap(String stream, String consumer) throws StretchcException;
 
     @Override
     void close();

@@ -19,7 +19,7 @@ record Cable(String name) {
     private static final String BYTES = "64000000";
 
     /** Lays the cable unless it is there. */
-    void lay(String one, String other, Distance distance) throws LabFault {
+    void lay(String one, String other, Distance distance) throws LocalServerException {
         if (Namespaces.exists(name + "a") && Namespaces.exists(name + "b")) {
             return;
         }
@@ -31,7 +31,7 @@ record Cable(String name) {
         Namespaces.plug(name + "b", other, true);
     }
 
-    private boolean byKernel(Distance distance) throws LabFault {
+    private boolean byKernel(Distance distance) throws LocalServerException {
         Namespaces.must("ip link add %s type veth peer name %s", name + "a", name + "b");
         for (String end : List.of(name + "a", name + "b")) {
             ProcessResult netem = Namespaces.run(
@@ -48,13 +48,14 @@ record Cable(String name) {
         return true;
     }
 
-    private void byProcesses(Distance distance) throws LabFault {
+    private void byProcesses(Distance distance) throws LocalServerException {
         Path directory;
         try {
             directory = Files.createTempDirectory("stretchc");
         } catch (IOException e) {
-            throw LabFault.unreachable("No temporary directory can be created. Check the space and the permissions of "
-                    + System.getProperty("java.io.tmpdir") + ".");
+            throw LocalServerException.unreachable(
+                    "No temporary directory can be created. Check the space and the permissions of "
+                            + System.getProperty("java.io.tmpdir") + ".");
         }
         try {
             String socket = directory.resolve("s").toString();
@@ -67,10 +68,10 @@ record Cable(String name) {
         }
     }
 
-    private static void carrier(String command, Object... values) throws LabFault {
+    private static void carrier(String command, Object... values) throws LocalServerException {
         ProcessResult result = Namespaces.run(command, values);
         if (!result.ok()) {
-            throw LabFault.refused(
+            throw LocalServerException.refused(
                     "The sites of the lab cannot be put apart: the kernel of this machine has no netem, and `"
                             + command.split(" ", 2)[0] + "`, which is used instead, did not start ("
                             + result.reason()

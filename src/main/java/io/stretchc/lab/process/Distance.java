@@ -23,15 +23,15 @@ public record Distance(
      *
      * @throws LabFault when no lab can have it
      */
-    public static Distance of(Duration delay, Duration jitter, double loss) throws LabFault {
+    public static Distance of(Duration delay, Duration jitter, double loss) throws LocalServerException {
         if (delay.compareTo(LONGEST) > 0 || !delay.equals(Duration.ofMillis(delay.toMillis()))) {
-            throw LabFault.invalid("--delay must be whole milliseconds, at most " + text(LONGEST) + ".");
+            throw LocalServerException.invalid("--delay must be whole milliseconds, at most " + text(LONGEST) + ".");
         }
         if (jitter.compareTo(delay) > 0 || !jitter.equals(Duration.ofMillis(jitter.toMillis()))) {
-            throw LabFault.invalid("--jitter must be whole milliseconds, at most as many as --delay.");
+            throw LocalServerException.invalid("--jitter must be whole milliseconds, at most as many as --delay.");
         }
         if (!(loss >= 0 && loss <= MOST_LOSS)) {
-            throw LabFault.invalid("--loss must be from 0% to " + number(MOST_LOSS) + "%.");
+            throw LocalServerException.invalid("--loss must be from 0% to " + number(MOST_LOSS) + "%.");
         }
         return new Distance(delay, jitter, loss);
     }

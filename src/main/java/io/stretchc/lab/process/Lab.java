@@ -40,7 +40,7 @@ public final class Lab implements Closeable {
     private final LabHome home;
     private final Map<String, String> environment;
     private final Closeable lock;
-    private final Map<LabServer, Boolean> stores = new LinkedHashMap<>();
+    private final Map<LocalServer, Boolean> stores = new LinkedHashMap<>();
     private LabState state;
 
     private Lab(LabHome home, Map<String, String> environment, Closeable lock, LabState state) {
@@ -64,7 +64,7 @@ public final class Lab implements Closeable {
      * @param environment variables for the servers
      * @throws LabFault when another lab has the name, or the machine refuses
      */
-    public static Opened make(LabHome home, LabPlan plan, Map<String, String> environment) throws LabFault {
+    public static Opened make(LabHome home, LabPlan plan, Map<String, String> environment) throws LocalServerException {
         Closeable lock = home.lock(plan.name());
         boolean fresh = false;
         String network = null;
@@ -73,7 +73,7 @@ public final class Lab implements Closeable {
             fresh = before.isEmpty();
             if (fresh && Processes.runsBelow(home.directory(plan.name()))) {
                 fresh = false; // the lab existed before, so it must not be deleted
-                throw LabFault.refused(
+                throw LocalServerException.refused(
                         "Servers of a former lab `" + plan.name() + "` still run, but its state is gone. End them with"
                                 + " `stretchc lab down --lab " + plan.name() + "`.");
             }
@@ -100,7 +100,7 @@ public final class Lab implements Closeable {
                 lab.network().up(state.servers(), directory);
             }
             return new Opened(lab, made.notes(), fresh);
-        } catch (LabFault | RuntimeException e) {
+        } catch (LocalServerException | RuntimeException e) {
             if (fresh) {
                 if (network != null) {
                     new Namespaces(network, plan.distance()).down();
@@ -116,11 +116,11 @@ public final class Lab implements Closeable {
      * Changes the lab to another topology of its cluster: writes the new configurations, and adds new servers. It starts, reloads
      * and stops nothing. Servers that the topology no longer has stay in the lab while they run.
      */
-    public void change(LabPlan plan) throws LabFault {
+    public void change(LabPlan plan) throws LocalServerException {
         LabPlan.Made made = plan.changed(home.directory(state.name()), state);
         var servers = new ArrayList<>(made.state().servers());
         write(made.files());
-        for (LabServer old : running().keySet()) {
+        for (LocalServer old : running().keySet()) {
             if (made.state().servers().stream().noneMatch(s -> s.configuration().equals(old.configuration()))) {
                 servers.add(old);
                 write(made.files().stream() // a replacement that the topology declares as a server by now
@@ -140,14 +140,14 @@ public final class Lab implements Closeable {
      *
      * @param text the content of its file
      */
-    public void settle(String text, ResolvedTopology topology) throws LabFault {
+    public void settle(String text, ResolvedTopology topology) throws LocalServerException {
         Path copy = home.topology(state.name());
         try {
             Files.writeString(copy, text);
         } catch (IOException e) {
-            throw LabFault.unreachable(copy + " cannot be written. Check the space on the disk.");
+            throw LocalServerException.unreachable(copy + " cannot be written. Check the space on the disk.");
         }
-        Map<LabServer, ProcessHandle> running = running();
+        Map<LocalServer, ProcessHandle> running = running();
         remember(state.withServers(state.servers().stream()
                 .filter(s -> running.containsKey(s)
                         || topology.clusters().stream()
@@ -157,7 +157,7 @@ public final class Lab implements Closeable {
                 .toList()));
     }
 
-    private static String freeNetwork(LabHome home, Path directory) throws LabFault {
+    private static String freeNetwork(LabHome home, Path directory) throws LocalServerException {
         Optional<Namespaces> former = Namespaces.of(directory);
         if (former.isPresent()) {
             former.get().down(); // left by a lab whose state is gone
@@ -172,10 +172,10 @@ public final class Lab implements Closeable {
                 return network;
             }
         }
-        throw LabFault.refused("All 256 networks for labs are taken. End a lab with `stretchc lab down`.");
+        throw LocalServerException.refused("All 256 networks for labs are taken. End a lab with `stretchc lab down`.");
     }
 
-    private static void same(LabState before, LabState now, LabPlan plan) throws LabFault {
+    private static void same(LabState before, LabState now, LabPlan plan) throws LocalServerException {
         boolean sameServers = before.servers().equals(now.servers());
         boolean sameDistance = Objects.equals(before.distance(), now.distance());
         if (before.digest().equals(now.digest())
@@ -184,7 +184,8 @@ public final class Lab implements Closeable {
                 && plan.networks() == (before.network() != null)) {
             return;
         }
-        throw LabFault.refused("A lab `" + before.name() + "` exists already, made from " + before.topology() + ", and "
+        throw LocalServerException.refused("A lab `" + before.name() + "` exists already, made from "
+                + before.topology() + ", and "
                 + (!before.digest().equals(now.digest())
                         ? "its configurations differ"
                         : sameServers ? "its sites are another distance apart" : "its servers run other versions")
@@ -193,13 +194,13 @@ public final class Lab implements Closeable {
     }
 
     /** Opens a lab in order to change it. */
-    public static Lab open(LabHome home, LabName name, Map<String, String> environment) throws LabFault {
+    public static Lab open(LabHome home, LabName name, Map<String, String> environment) throws LocalServerException {
         Closeable lock = home.lock(name);
         try {
             LabState state = home.find(name)
-                    .orElseThrow(() -> LabFault.invalid("There is no lab `" + name + "` on this machine."));
+                    .orElseThrow(() -> LocalServerException.invalid("There is no lab `" + name + "` on this machine."));
             return new Lab(home, environment, lock, state);
-        } catch (LabFault e) {
+        } catch (LocalServerException e) {
             release(lock);
             throw e;
         }
@@ -209,7 +210,7 @@ public final class Lab implements Closeable {
         return state;
     }
 
-    private void write(List<ConfigFile> files) throws LabFault {
+    private void write(List<ConfigFile> files) throws LocalServerException {
         Path configuration = home.directory(state.name()).resolve("configuration");
         try {
             for (ConfigFile file : files) {
@@ -220,13 +221,13 @@ public final class Lab implements Closeable {
             Files.createDirectories(home.directory(state.name()).resolve("logs"));
             Files.createDirectories(home.directory(state.name()).resolve("stores"));
         } catch (IOException e) {
-            throw LabFault.unreachable(
+            throw LocalServerException.unreachable(
                     "The configurations cannot be written to " + configuration + ". Check the space on the disk.");
         }
     }
 
     /** Writes the leaf node key beside the accounts of every cluster. Only leaf clusters include it. */
-    private void writeLeafKeys(LabPlan.Key key) throws LabFault {
+    private void writeLeafKeys(LabPlan.Key key) throws LocalServerException {
         List<Path> clusters = state.servers().stream()
                 .map(s -> s.configuration().resolveSibling("..").normalize())
                 .distinct()
@@ -239,13 +240,13 @@ public final class Lab implements Closeable {
                 }
                 Files.writeString(file, "nkey: \"" + key.seed() + "\"\n", StandardOpenOption.TRUNCATE_EXISTING);
             } catch (IOException e) {
-                throw LabFault.unreachable(file + " cannot be written.");
+                throw LocalServerException.unreachable(file + " cannot be written.");
             }
         }
     }
 
     /** Returns the running processes. */
-    public Map<LabServer, ProcessHandle> running() {
+    public Map<LocalServer, ProcessHandle> running() {
         return Processes.of(state.servers());
     }
 
@@ -255,17 +256,17 @@ public final class Lab implements Closeable {
      * @return the servers that were started
      * @throws LabFault before any server is started, when one of them cannot be
      */
-    public List<LabServer> start(List<LabServer> servers) throws LabFault {
-        Map<LabServer, ProcessHandle> running = running();
-        List<LabServer> idle = servers.stream()
+    public List<LocalServer> start(List<LocalServer> servers) throws LocalServerException {
+        Map<LocalServer, ProcessHandle> running = running();
+        List<LocalServer> idle = servers.stream()
                 .filter(s -> !running.containsKey(s))
                 .filter(s -> running.keySet().stream() // a replacement that the topology declares as a server by now
                         .noneMatch(r -> r.role() == Role.REPLACEMENT && r.name().equals(s.name())))
                 .toList();
-        for (LabServer server : idle) {
-            for (LabServer other : running.keySet()) {
+        for (LocalServer server : idle) {
+            for (LocalServer other : running.keySet()) {
                 if (other.name().equals(server.name()) && other.cluster().equals(server.cluster())) {
-                    throw LabFault.refused(
+                    throw LocalServerException.refused(
                             other.role() == Role.SERVER
                                     ? "`" + server.name() + "` runs, and the meta group would take both for one member."
                                     : "A " + other.role().title() + " runs under the name `" + server.name()
@@ -278,8 +279,8 @@ public final class Lab implements Closeable {
             }
         }
         Path directory = home.directory(state.name());
-        var processes = new LinkedHashMap<LabServer, Process>();
-        for (LabServer server : idle) {
+        var processes = new LinkedHashMap<LocalServer, Process>();
+        for (LocalServer server : idle) {
             stores.putIfAbsent(server, Files.isDirectory(server.store()));
             processes.put(server, Processes.start(server, directory, variables()));
         }
@@ -288,7 +289,7 @@ public final class Lab implements Closeable {
     }
 
     /** Returns whether a server had a store when {@link #start} first started it, and so ran before. */
-    public boolean ranBefore(LabServer server) {
+    public boolean ranBefore(LocalServer server) {
         return stores.getOrDefault(server, false);
     }
 
@@ -302,10 +303,10 @@ public final class Lab implements Closeable {
         return variables;
     }
 
-    private static void free(LabServer server, Collection<LabServer> running) throws LabFault {
-        for (LabServer other : running) {
+    private static void free(LocalServer server, Collection<LocalServer> running) throws LocalServerException {
+        for (LocalServer other : running) {
             if (!Collections.disjoint(other.ports(), server.ports())) {
-                throw LabFault.refused(
+                throw LocalServerException.refused(
                         other.role() == Role.REPLACEMENT
                                 ? "`" + other.name() + "` runs in the place of `" + server.name()
                                         + "`, and uses its ports: keep `" + server.name() + "` off."
@@ -315,7 +316,7 @@ public final class Lab implements Closeable {
         }
         for (int port : server.ports()) {
             if (used(server.host(), port)) {
-                throw LabFault.refused(
+                throw LocalServerException.refused(
                         "Port " + port + " of `" + server.name() + "` is used by another program on this machine. End"
                                 + " that program, or make the lab with `--ports"
                                 + " 14000`, which uses ports from 14000 up.");
@@ -349,9 +350,9 @@ public final class Lab implements Closeable {
      *
      * @throws LabFault when one of them runs; nothing is deleted then
      */
-    public void wipe(List<LabServer> servers) throws LabFault {
+    public void wipe(List<LocalServer> servers) throws LocalServerException {
         atRest(servers);
-        for (LabServer server : servers) {
+        for (LocalServer server : servers) {
             SmallDisk.free(server.store());
             LabHome.delete(server.store());
         }
@@ -362,9 +363,9 @@ public final class Lab implements Closeable {
      *
      * @throws LabFault when one of them runs, or this machine does not permit it
      */
-    public void fill(List<LabServer> servers, boolean room) throws LabFault {
+    public void fill(List<LocalServer> servers, boolean room) throws LocalServerException {
         atRest(servers);
-        for (LabServer server : servers) {
+        for (LocalServer server : servers) {
             if (room) {
                 SmallDisk.free(server.store());
             } else {
@@ -378,9 +379,9 @@ public final class Lab implements Closeable {
         return SmallDisk.possible();
     }
 
-    private static void atRest(List<LabServer> servers) throws LabFault {
-        for (LabServer server : Processes.of(servers).keySet()) {
-            throw LabFault.refused("Server `" + server.name()
+    private static void atRest(List<LocalServer> servers) throws LocalServerException {
+        for (LocalServer server : Processes.of(servers).keySet()) {
+            throw LocalServerException.refused("Server `" + server.name()
                     + "` runs, and until it is stopped, its store and its release stay. Run `stretchc lab kill "
                     + server.name() + "` first.");
         }
@@ -391,29 +392,29 @@ public final class Lab implements Closeable {
      *
      * @throws LabFault when the lab has no networks of its own, or a server is in both groups
      */
-    public void partition(List<LabServer> one, List<LabServer> other) throws LabFault {
+    public void partition(List<LocalServer> one, List<LocalServer> other) throws LocalServerException {
         Namespaces network = network();
         var cuts = new LinkedHashSet<>(state.cuts());
-        for (LabServer a : one) {
-            for (LabServer b : other) {
+        for (LocalServer a : one) {
+            for (LocalServer b : other) {
                 if (a.equals(b)) {
-                    throw LabFault.invalid("Server `" + a.name() + "` cannot be on both sides of a cut.");
+                    throw LocalServerException.invalid("Server `" + a.name() + "` cannot be on both sides of a cut.");
                 }
                 cuts.add(List.of(a.label(), b.label()));
             }
         }
         remember(state.withCuts(new ArrayList<>(cuts)));
-        for (LabServer a : one) {
-            for (LabServer b : other) {
+        for (LocalServer a : one) {
+            for (LocalServer b : other) {
                 network.cut(a.host(), b.host());
             }
         }
     }
 
     /** Removes all cuts. Returns how many there were. */
-    public int heal() throws LabFault {
+    public int heal() throws LocalServerException {
         Namespaces network = network();
-        for (LabServer server : state.servers()) {
+        for (LocalServer server : state.servers()) {
             network.heal(server.host());
         }
         int cuts = state.cuts().size();
@@ -421,10 +422,10 @@ public final class Lab implements Closeable {
         return cuts;
     }
 
-    private Namespaces network() throws LabFault {
+    private Namespaces network() throws LocalServerException {
         String network = state.network();
         if (network == null) {
-            throw LabFault.refused(
+            throw LocalServerException.refused(
                     "The servers of this lab share the loopback interface, which cannot be cut. Make the lab with"
                             + " `stretchc lab up TOPOLOGY --netns`, as root on Linux.");
         }
@@ -437,7 +438,7 @@ public final class Lab implements Closeable {
      *
      * @throws LabFault when it runs
      */
-    public LabServer change(LabServer server, ServerVersion version, Path binary) throws LabFault {
+    public LocalServer change(LocalServer server, ServerVersion version, Path binary) throws LocalServerException {
         atRest(List.of(server));
         remember(state.withServers(state.servers().stream()
                 .map(s -> s.equals(server) || reserveBeside(s, server) ? s.on(version, binary) : s)
@@ -445,13 +446,13 @@ public final class Lab implements Closeable {
         return server.on(version, binary);
     }
 
-    private static boolean reserveBeside(LabServer reserve, LabServer server) {
+    private static boolean reserveBeside(LocalServer reserve, LocalServer server) {
         return reserve.role() != Role.SERVER
                 && reserve.cluster().equals(server.cluster())
                 && Objects.equals(reserve.site(), server.site());
     }
 
-    private void remember(LabState other) throws LabFault {
+    private void remember(LabState other) throws LocalServerException {
         home.file(other.name()).write(other);
         state = other;
     }
@@ -461,9 +462,9 @@ public final class Lab implements Closeable {
      *
      * @return how many processes ran
      */
-    public int down() throws LabFault {
+    public int down() throws LocalServerException {
         int killed = Processes.kill(state.servers()).size();
-        for (LabServer server : state.servers()) {
+        for (LocalServer server : state.servers()) {
             SmallDisk.free(server.store());
         }
         if (state.network() != null) {
@@ -474,7 +475,7 @@ public final class Lab implements Closeable {
     }
 
     /** Returns the last lines of a server's log. */
-    public static List<String> log(LabServer server, int lines) {
+    public static List<String> log(LocalServer server, int lines) {
         try (var file = new RandomAccessFile(server.log().toFile(), "r")) {
             long from = Math.max(0, file.length() - MOST_LOG);
             file.seek(from);
@@ -488,7 +489,7 @@ public final class Lab implements Closeable {
     }
 
     /** Returns the servers of the clusters, without reserves. */
-    public static List<LabServer> members(LabState state) {
+    public static List<LocalServer> members(LabState state) {
         return state.servers().stream().filter(s -> s.role() == Role.SERVER).toList();
     }
 

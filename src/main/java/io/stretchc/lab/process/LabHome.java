@@ -23,10 +23,10 @@ public record LabHome(Path labs) {
      *
      * @throws LabFault when it names none
      */
-    public static LabHome of(Map<String, String> environment) throws LabFault {
+    public static LabHome of(Map<String, String> environment) throws LocalServerException {
         return Directories.named(environment, "STRETCHC_STATE", "XDG_STATE_HOME", ".local/state")
                 .map(d -> new LabHome(d.resolve("lab")))
-                .orElseThrow(() -> LabFault.invalid(
+                .orElseThrow(() -> LocalServerException.invalid(
                         "The state of labs has no directory. Set STRETCHC_STATE to a directory, or set HOME."));
     }
 
@@ -45,23 +45,23 @@ public record LabHome(Path labs) {
     }
 
     /** Returns the lab of this name, if there is one. */
-    public Optional<LabState> find(LabName name) throws LabFault {
+    public Optional<LabState> find(LabName name) throws LocalServerException {
         return file(name).read();
     }
 
     /** Returns all labs whose state can be read, by name. A damaged lab does not hide the others. */
-    public List<LabState> all() throws LabFault {
+    public List<LabState> all() throws LocalServerException {
         return read(new ArrayList<>());
     }
 
     /** Returns the problems of labs whose state cannot be read or is missing, one sentence each. */
-    public List<String> broken() throws LabFault {
+    public List<String> broken() throws LocalServerException {
         var problems = new ArrayList<String>();
         read(problems);
         return problems;
     }
 
-    private List<LabState> read(List<String> problems) throws LabFault {
+    private List<LabState> read(List<String> problems) throws LocalServerException {
         var all = new ArrayList<LabState>();
         for (LabName name : names()) {
             try {
@@ -70,7 +70,7 @@ public record LabHome(Path labs) {
                                 all::add,
                                 () -> problems.add("The lab `" + name + "` has a directory but no state. `stretchc lab"
                                         + " down --lab " + name + "` ends its processes."));
-            } catch (LabFault e) {
+            } catch (LocalServerException e) {
                 problems.add(e.getMessage());
             }
         }
@@ -82,7 +82,7 @@ public record LabHome(Path labs) {
      *
      * @return how many processes ran
      */
-    public int clear(LabName name) throws LabFault {
+    public int clear(LabName name) throws LocalServerException {
         int ended = Processes.killBelow(directory(name));
         Optional<Namespaces> network = Namespaces.of(directory(name));
         if (network.isPresent()) {
@@ -97,7 +97,7 @@ public record LabHome(Path labs) {
         return Files.isDirectory(directory(name));
     }
 
-    private List<LabName> names() throws LabFault {
+    private List<LabName> names() throws LocalServerException {
         if (!Files.isDirectory(labs)) {
             return List.of();
         }
@@ -108,12 +108,12 @@ public record LabHome(Path labs) {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw LabFault.unreachable("The directory of the labs, " + labs + ", cannot be read.");
+            throw LocalServerException.unreachable("The directory of the labs, " + labs + ", cannot be read.");
         }
     }
 
     /** Makes the directory of a lab, accessible to its owner only. */
-    void create(LabName name) throws LabFault {
+    void create(LabName name) throws LocalServerException {
         try {
             Path directory = directory(name);
             Files.createDirectories(directory.getParent());
@@ -121,22 +121,22 @@ public record LabHome(Path labs) {
                 Files.createDirectory(directory, OwnerOnly.directory());
             }
         } catch (IOException e) {
-            throw LabFault.unreachable("The directory of the lab cannot be created in " + labs
+            throw LocalServerException.unreachable("The directory of the lab cannot be created in " + labs
                     + ". Check its permissions, or set STRETCHC_STATE to another directory.");
         }
     }
 
     /** Deletes all files of a lab. */
-    void delete(LabName name) throws LabFault {
+    void delete(LabName name) throws LocalServerException {
         delete(directory(name));
     }
 
     /** Deletes a directory with its content. A missing directory is not an error. */
-    static void delete(Path directory) throws LabFault {
+    static void delete(Path directory) throws LocalServerException {
         try {
             AtomicFile.delete(directory);
         } catch (IOException | java.io.UncheckedIOException e) {
-            throw LabFault.unreachable(
+            throw LocalServerException.unreachable(
                     directory + " cannot be deleted completely. Check who owns the files that are left in it.");
         }
     }
@@ -146,14 +146,14 @@ public record LabHome(Path labs) {
      *
      * @throws LabFault when another command holds the lock
      */
-    Closeable lock(LabName name) throws LabFault {
+    Closeable lock(LabName name) throws LocalServerException {
         create(name);
         try {
             return OwnerOnly.locked(labs.resolve(name.text() + ".lock"))
-                    .orElseThrow(() -> LabFault.refused(
+                    .orElseThrow(() -> LocalServerException.refused(
                             "Another command is changing the lab `" + name + "`. Wait until it has ended."));
         } catch (IOException e) {
-            throw LabFault.unreachable(
+            throw LocalServerException.unreachable(
                     "The lab cannot be locked in " + labs + ". Check the permissions of the directory.");
         }
     }

@@ -73,13 +73,13 @@ public record LabPlan(
     record Made(LabState state, List<ConfigFile> files, List<String> notes) {}
 
     /** Computes the lab for a directory, with its earlier secrets or new ones. */
-    Made made(Path directory, String password, String leafKey, @Nullable String network) throws LabFault {
+    Made made(Path directory, String password, String leafKey, @Nullable String network) throws LocalServerException {
         var notes = new ArrayList<>(LabTopology.leftOut(topology, network != null));
         return made(directory, password, leafKey, network, layout(network, notes), notes);
     }
 
     /** Computes what a lab becomes that changes to this topology: servers that it has keep their places and secrets. */
-    Made changed(Path directory, LabState before) throws LabFault {
+    Made changed(Path directory, LabState before) throws LocalServerException {
         Layout layout = Layout.changed(before, topology.clusters());
         return made(directory, before.password(), before.leafKey(), before.network(), layout, new ArrayList<>());
     }
@@ -91,10 +91,10 @@ public record LabPlan(
             @Nullable String network,
             Layout layout,
             List<String> notes)
-            throws LabFault {
+            throws LocalServerException {
         ResolvedTopology moved = LabTopology.of(topology, layout, directory.resolve("stores"), leafKey);
         List<ConfigFile> files = compiler.apply(moved);
-        var servers = new ArrayList<LabServer>();
+        var servers = new ArrayList<LocalServer>();
         var clusters = new ArrayList<LabState.Cluster>();
         for (ClusterModel cluster : moved.clusters()) {
             Access access = topology.clusters().get(clusters.size()).access();
@@ -114,7 +114,7 @@ public record LabPlan(
         return new Made(state, files, notes);
     }
 
-    private Layout layout(@Nullable String network, List<String> notes) throws LabFault {
+    private Layout layout(@Nullable String network, List<String> notes) throws LocalServerException {
         List<ClusterModel> clusters = topology.clusters();
         if (network != null) {
             return Layout.networks(network, clusters);
@@ -129,18 +129,19 @@ public record LabPlan(
             Layout declared = Layout.declared(clusters);
             notes.add("All servers listen on 127.0.0.1, with the ports of the topology.");
             return declared;
-        } catch (LabFault e) {
+        } catch (LocalServerException e) {
             notes.add("All servers listen on 127.0.0.1, with ports from " + USUAL_FIRST_PORT
                     + " up: the topology's own ports would clash on one machine.");
             return Layout.from(USUAL_FIRST_PORT, clusters);
         }
     }
 
-    private LabServer server(ClusterModel cluster, ServerModel s, Path directory, boolean own) throws LabFault {
+    private LocalServer server(ClusterModel cluster, ServerModel s, Path directory, boolean own)
+            throws LocalServerException {
         ServerBinary binary = binaries.apply(s);
         String id = s.role().directory() + "-" + s.name().text();
         try {
-            return new LabServer(
+            return new LocalServer(
                     s.name(),
                     s.role(),
                     cluster.name(),
@@ -158,7 +159,7 @@ public record LabPlan(
                     List.copyOf(s.ports().byPurpose().values()),
                     own ? Namespaces.name(s.host()) : null);
         } catch (IOException e) {
-            throw LabFault.unreachable("The binary " + binary.executable() + " is gone.");
+            throw LocalServerException.unreachable("The binary " + binary.executable() + " is gone.");
         }
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param distance between its sites; null if all servers are in one place
  * @param clusters the backbone first
  * @param servers servers and reserves of all clusters
- * @param cuts pairs of servers, by {@link LabServer#label}, that cannot reach each other
+ * @param cuts pairs of servers, by {@link LocalServer#label}, that cannot reach each other
  */
 public record LabState(
         @JsonProperty("name") LabName name,
@@ -30,7 +30,7 @@ public record LabState(
         @JsonProperty("network") @Nullable String network,
         @JsonProperty("distance") @Nullable Distance distance,
         @JsonProperty("clusters") List<Cluster> clusters,
-        @JsonProperty("servers") List<LabServer> servers,
+        @JsonProperty("servers") List<LocalServer> servers,
         @JsonProperty("cuts") List<List<String>> cuts) {
     /**
      * The users of a cluster.
@@ -77,7 +77,7 @@ public record LabState(
     }
 
     /** Returns the same lab with servers that run other releases. */
-    LabState withServers(List<LabServer> others) {
+    LabState withServers(List<LocalServer> others) {
         return new LabState(
                 name, topology, digest, password, leafKey, variables, network, distance, clusters, others, cuts);
     }

@@ -62,7 +62,7 @@ record Layout(Map<String, Place> places) {
     }
 
     /** Returns the ports of the topology on the loopback interface. */
-    static Layout declared(List<ClusterModel> clusters) throws LabFault {
+    static Layout declared(List<ClusterModel> clusters) throws LocalServerException {
         var taken = new TreeMap<Integer, String>();
         for (ServerModel server : clusters.stream().flatMap(ClusterModel::all).toList()) {
             // a replacement has the ports of the server that it replaces
@@ -70,9 +70,10 @@ record Layout(Map<String, Place> places) {
             for (int port : alone ? new TreeSet<>(server.ports().byPurpose().values()) : new TreeSet<Integer>()) {
                 String other = taken.put(port, server.name().text());
                 if (other != null) {
-                    throw LabFault.invalid("Servers `" + other + "` and `" + server.name() + "` both have port " + port
-                            + ", which works on separate machines but not in a lab on this one. Pass `--ports 14000` to"
-                            + " use ports from 14000 up, or `--netns` for separate networks.");
+                    throw LocalServerException.invalid(
+                            "Servers `" + other + "` and `" + server.name() + "` both have port " + port
+                                    + ", which works on separate machines but not in a lab on this one. Pass `--ports 14000` to"
+                                    + " use ports from 14000 up, or `--netns` for separate networks.");
                 }
             }
         }
@@ -80,7 +81,7 @@ record Layout(Map<String, Place> places) {
     }
 
     /** Returns ports counted up from a first one, on the loopback interface. */
-    static Layout from(int first, List<ClusterModel> clusters) throws LabFault {
+    static Layout from(int first, List<ClusterModel> clusters) throws LocalServerException {
         var next = new AtomicInteger(first);
         Layout layout = of(
                 clusters, (file, server) -> new Place(LOOPBACK, server.ports().with(p -> next.getAndIncrement())));
@@ -92,11 +93,11 @@ record Layout(Map<String, Place> places) {
      * Returns the places of a lab that changes: its servers stay where they are, and new ones get free places of the same kind. A
      * lab that uses the ports of its topology goes on to do so, also where they change.
      */
-    static Layout changed(LabState before, List<ClusterModel> clusters) throws LabFault {
-        var here = new TreeMap<String, LabServer>();
+    static Layout changed(LabState before, List<ClusterModel> clusters) throws LocalServerException {
+        var here = new TreeMap<String, LocalServer>();
         int last = 0;
         int hosts = 0;
-        for (LabServer s : before.servers()) {
+        for (LocalServer s : before.servers()) {
             Path file = s.configuration();
             here.put(file.subpath(file.getNameCount() - 3, file.getNameCount()).toString(), s);
             last = Math.max(last, s.ports().stream().max(Integer::compare).orElse(0));
@@ -105,7 +106,7 @@ record Layout(Map<String, Place> places) {
         boolean declared = before.network() != null
                 || clusters.stream()
                         .anyMatch(c -> c.servers().stream().anyMatch(s -> {
-                            LabServer old = here.get(key(c, s));
+                            LocalServer old = here.get(key(c, s));
                             return old != null
                                     && old.ports()
                                             .equals(List.copyOf(
@@ -114,8 +115,8 @@ record Layout(Map<String, Place> places) {
         var next = new AtomicInteger(last + 1);
         var host = new AtomicInteger(hosts);
         Layout layout = of(clusters, (file, server) -> {
-            LabServer replacement = here.get(ofReplacement(file));
-            LabServer old = here.getOrDefault(file, replacement); // which is declared as an ordinary server by now
+            LocalServer replacement = here.get(ofReplacement(file));
+            LocalServer old = here.getOrDefault(file, replacement); // which is declared as an ordinary server by now
             IntSupplier from = old != null
                             && old.ports().size() == server.ports().byPurpose().size()
                     ? old.ports().iterator()::next
@@ -132,19 +133,19 @@ record Layout(Map<String, Place> places) {
         return layout;
     }
 
-    private static void enough(int first, int next) throws LabFault {
+    private static void enough(int first, int next) throws LocalServerException {
         if (next > LAST_PORT) {
-            throw LabFault.invalid(
+            throw LocalServerException.invalid(
                     "From port " + first + " up there are not enough ports for all servers. Begin with a lower port.");
         }
     }
 
     /** Returns an address for each server in a network of 256 addresses, with the ports of the topology. */
-    static Layout networks(String network, List<ClusterModel> clusters) throws LabFault {
+    static Layout networks(String network, List<ClusterModel> clusters) throws LocalServerException {
         var next = new AtomicInteger();
         Layout layout = of(clusters, (file, server) -> new Place(network + next.incrementAndGet(), server.ports()));
         if (next.get() > MOST_HOSTS) {
-            throw LabFault.invalid(next + " servers do not fit into one network of " + MOST_HOSTS + ".");
+            throw LocalServerException.invalid(next + " servers do not fit into one network of " + MOST_HOSTS + ".");
         }
         return layout;
     }

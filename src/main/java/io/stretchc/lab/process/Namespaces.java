@@ -51,13 +51,13 @@ final class Namespaces {
     }
 
     /** Takes the network for the lab of this directory. Returns whether it was free: only one of several labs gets it. */
-    boolean take(Path directory) throws LabFault {
+    boolean take(Path directory) throws LocalServerException {
         if (exists(bridge)) {
             return false;
         }
         try {
             must("ip link add %s type bridge", bridge);
-        } catch (LabFault e) {
+        } catch (LocalServerException e) {
             if (exists(bridge)) {
                 return false;
             }
@@ -70,7 +70,7 @@ final class Namespaces {
     }
 
     /** Returns the network that the lab of a directory made, also when its state is lost. */
-    static Optional<Namespaces> of(Path directory) throws LabFault {
+    static Optional<Namespaces> of(Path directory) throws LocalServerException {
         String mark = "alias " + mark(directory);
         return run("ip -o link")
                 .out()
@@ -96,7 +96,7 @@ final class Namespaces {
     }
 
     /** Creates the missing parts of the network, for the lab of this directory. */
-    void up(List<LabServer> servers, Path directory) throws LabFault {
+    void up(List<LocalServer> servers, Path directory) throws LocalServerException {
         take(directory); // unless the lab has it already
         var places = new TreeSet<String>();
         servers.forEach(s -> places.add(s.place()));
@@ -109,7 +109,7 @@ final class Namespaces {
             }
         }
         List<String> present = names();
-        for (LabServer server : servers) {
+        for (LocalServer server : servers) {
             String namespace = name(server.host());
             if (!present.contains(namespace)) {
                 add(namespace, server);
@@ -121,7 +121,7 @@ final class Namespaces {
     }
 
     /** Gives each site a bridge, and each two sites a cable. */
-    private void connect(SortedSet<String> places, Distance far) throws LabFault {
+    private void connect(SortedSet<String> places, Distance far) throws LocalServerException {
         for (String place : places) {
             if (!exists(bridge(place))) {
                 must("ip link add %s type bridge", bridge(place));
@@ -133,7 +133,7 @@ final class Namespaces {
         }
     }
 
-    private void add(String namespace, LabServer server) throws LabFault {
+    private void add(String namespace, LocalServer server) throws LocalServerException {
         String outside = bridge + "v" + server.host().substring(network.length());
         must("ip netns add %s", namespace);
         must("ip link add %s type veth peer name eth0 netns %s", outside, namespace);
@@ -143,7 +143,8 @@ final class Namespaces {
         must("ip -n %s link set eth0 up", namespace);
     }
 
-    private void admitClients(List<LabServer> servers, SortedSet<String> places, List<String> present) throws LabFault {
+    private void admitClients(List<LocalServer> servers, SortedSet<String> places, List<String> present)
+            throws LocalServerException {
         String namespace = clients(network);
         String own = network + "253";
         if (!present.contains(namespace)) {
@@ -159,7 +160,7 @@ final class Namespaces {
                 must("ip -n %s link set %s up", namespace, hash(place));
             }
         }
-        for (LabServer server : servers) {
+        for (LocalServer server : servers) {
             must("ip -n %s route replace %s/32 dev %s src %s", namespace, server.host(), hash(server.place()), own);
         }
     }
@@ -178,7 +179,7 @@ final class Namespaces {
      *
      * @param alone whether it reaches only interfaces that are not alone: packets from one site do not go on to a third
      */
-    static void plug(String link, String bridge, boolean alone) throws LabFault {
+    static void plug(String link, String bridge, boolean alone) throws LocalServerException {
         must("ip link set %s master %s", link, bridge);
         if (alone) {
             must("ip link set %s type bridge_slave isolated on", link);
@@ -187,18 +188,18 @@ final class Namespaces {
     }
 
     /** Cuts the traffic between two addresses, in both directions. */
-    void cut(String one, String other) throws LabFault {
+    void cut(String one, String other) throws LocalServerException {
         must("ip -n %s route replace blackhole %s/32", name(one), other);
         must("ip -n %s route replace blackhole %s/32", name(other), one);
     }
 
     /** Removes all cuts at an address. */
-    void heal(String host) throws LabFault {
+    void heal(String host) throws LocalServerException {
         run("ip -n %s route flush type blackhole", name(host));
     }
 
     /** Removes the network and ends every process in it. Parts that are gone already are not an error. */
-    void down() throws LabFault {
+    void down() throws LocalServerException {
         Cable.cut(bridge + "w");
         // a namespace removes its links later, and their names stay taken until then
         Pattern mine = Pattern.compile(bridge + "\\D.*");
@@ -226,19 +227,19 @@ final class Namespaces {
         return line.split(": ", 3)[1].split("@", 2)[0];
     }
 
-    private static List<String> names() throws LabFault {
+    private static List<String> names() throws LocalServerException {
         return run("ip netns list").out().lines().map(l -> l.split(" ", -1)[0]).toList();
     }
 
-    static boolean exists(String link) throws LabFault {
+    static boolean exists(String link) throws LocalServerException {
         return run("ip link show %s", link).ok();
     }
 
     @FormatMethod
-    static void must(String command, Object... values) throws LabFault {
+    static void must(String command, Object... values) throws LocalServerException {
         ProcessResult result = run(command, values);
         if (!result.ok()) {
-            throw LabFault.refused(
+            throw LocalServerException.refused(
                     "The networks of the lab cannot be created on this machine (`" + command.formatted(values) + "`: "
                             + result.reason() + "). Network namespaces need Linux, iproute2 and the right to"
                             + " administer networks, which root has. Leave out `--netns` to make a lab that"

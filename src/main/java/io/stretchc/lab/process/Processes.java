@@ -34,13 +34,13 @@ public final class Processes {
     private Processes() {}
 
     /** Returns the running processes of these servers, in the order of the servers: process numbers start over at some point. */
-    public static Map<LabServer, ProcessHandle> of(List<LabServer> servers) {
+    public static Map<LocalServer, ProcessHandle> of(List<LocalServer> servers) {
         var byCommand = new HashMap<List<String>, ProcessHandle>();
         try (Stream<ProcessHandle> all = ProcessHandle.allProcesses()) {
             all.forEach(p -> command(p).ifPresent(c -> byCommand.put(c, p)));
         }
-        var running = new LinkedHashMap<LabServer, ProcessHandle>();
-        for (LabServer server : servers) {
+        var running = new LinkedHashMap<LocalServer, ProcessHandle>();
+        for (LocalServer server : servers) {
             ProcessHandle process = byCommand.get(server.command());
             if (process != null) {
                 running.put(server, process);
@@ -108,7 +108,8 @@ public final class Processes {
      *
      * @param environment variables in addition to those of this process
      */
-    static Process start(LabServer server, Path directory, Map<String, String> environment) throws LabFault {
+    static Process start(LocalServer server, Path directory, Map<String, String> environment)
+            throws LocalServerException {
         var command = new ArrayList<String>();
         if (server.namespace() != null) {
             command.addAll(List.of("ip", "netns", "exec", server.namespace()));
@@ -124,23 +125,24 @@ public final class Processes {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw LabFault.unreachable("Server `" + server.name() + "` cannot be started with " + server.binary()
-                    + ". Check that it exists and is executable.");
+            throw LocalServerException.unreachable("Server `" + server.name() + "` cannot be started with "
+                    + server.binary() + ". Check that it exists and is executable.");
         }
     }
 
     /** Starts a server and waits until its process is recognised by its command line. */
-    public static void startAndWait(LabServer server, Path directory, Map<String, String> environment) throws LabFault {
+    public static void startAndWait(LocalServer server, Path directory, Map<String, String> environment)
+            throws LocalServerException {
         awaitTakenOver(Map.of(server, start(server, directory, environment)));
     }
 
     /** Kills servers at once, as a power cut does. Returns those that ran. */
-    public static List<LabServer> kill(List<LabServer> servers) throws LabFault {
-        Map<LabServer, ProcessHandle> running = of(servers);
+    public static List<LocalServer> kill(List<LocalServer> servers) throws LocalServerException {
+        Map<LocalServer, ProcessHandle> running = of(servers);
         running.values().forEach(ProcessHandle::destroyForcibly);
-        for (Map.Entry<LabServer, ProcessHandle> e : running.entrySet()) {
+        for (Map.Entry<LocalServer, ProcessHandle> e : running.entrySet()) {
             if (!ended(e.getKey(), e.getValue(), KILLED)) {
-                throw LabFault.unreachable(
+                throw LocalServerException.unreachable(
                         "Process " + e.getValue().pid() + " of `" + e.getKey().name() + "` did not end.");
             }
         }
@@ -151,7 +153,7 @@ public final class Processes {
      * Terminates a server with SIGTERM: it flushes its data, closes its connections, so that clients go elsewhere, does not
      * transfer leadership, and ends at once. Returns whether it ran.
      */
-    public static boolean end(LabServer server) throws LabFault {
+    public static boolean end(LocalServer server) throws LocalServerException {
         ProcessHandle process = of(List.of(server)).get(server);
         if (process == null) {
             return false;
@@ -167,17 +169,17 @@ public final class Processes {
      * @return the servers that ran
      * @throws LabFault when one has not ended in time; it continues to shut down
      */
-    public static List<LabServer> stop(List<LabServer> servers, Duration limit) throws LabFault {
-        Map<LabServer, ProcessHandle> running = of(servers);
-        for (Map.Entry<LabServer, ProcessHandle> e : running.entrySet()) {
+    public static List<LocalServer> stop(List<LocalServer> servers, Duration limit) throws LocalServerException {
+        Map<LocalServer, ProcessHandle> running = of(servers);
+        for (Map.Entry<LocalServer, ProcessHandle> e : running.entrySet()) {
             if (!signalled(e.getKey(), "ldm", e.getValue())) {
-                throw LabFault.unreachable("Server `" + e.getKey().name()
+                throw LocalServerException.unreachable("Server `" + e.getKey().name()
                         + "` did not accept the signal for lame duck mode. `lab kill` ends it at once.");
             }
         }
-        for (Map.Entry<LabServer, ProcessHandle> e : running.entrySet()) {
+        for (Map.Entry<LocalServer, ProcessHandle> e : running.entrySet()) {
             if (!ended(e.getKey(), e.getValue(), limit)) {
-                throw LabFault.unreachable(
+                throw LocalServerException.unreachable(
                         "Server `" + e.getKey().name() + "` is in lame duck mode and has not ended within "
                                 + limit.toSeconds()
                                 + " s. It ends when its clients are disconnected, usually within two minutes.");
@@ -190,9 +192,9 @@ public final class Processes {
      * Waits until processes have become the servers that they were started for: before that, they are the programs
      * that create their session and network. Does not wait for a process that has ended.
      */
-    static void awaitTakenOver(Map<LabServer, Process> started) {
+    static void awaitTakenOver(Map<LocalServer, Process> started) {
         for (int i = 0; i < MOST_LOOKS; i++) {
-            Map<LabServer, ProcessHandle> seen = of(List.copyOf(started.keySet()));
+            Map<LocalServer, ProcessHandle> seen = of(List.copyOf(started.keySet()));
             List<Process> open = started.entrySet().stream()
                     .filter(e -> !seen.containsKey(e.getKey()) && e.getValue().isAlive())
                     .map(Map.Entry::getValue)
@@ -205,15 +207,15 @@ public final class Processes {
     }
 
     /** Makes a server reload its configuration, by a signal. The server logs which changes need a restart. */
-    public static void reload(LabServer server) throws LabFault {
+    public static void reload(LocalServer server) throws LocalServerException {
         ProcessHandle process = of(List.of(server)).get(server);
         if (process == null || !signalled(server, "reload", process)) {
-            throw LabFault.unreachable(
+            throw LocalServerException.unreachable(
                     "Server `" + server.name() + "` did not accept the signal to reload its configuration.");
         }
     }
 
-    private static boolean signalled(LabServer server, String what, ProcessHandle process) {
+    private static boolean signalled(LocalServer server, String what, ProcessHandle process) {
         return ProcessRunner.run(
                         Duration.ofSeconds(10), server.binary().toString(), "--signal", what + "=" + process.pid())
                 .ok();
@@ -225,7 +227,7 @@ public final class Processes {
      *
      * @return whether it ended in time
      */
-    static boolean ended(LabServer server, ProcessHandle process, Duration limit) {
+    static boolean ended(LocalServer server, ProcessHandle process, Duration limit) {
         long looks = Math.max(1, limit.toMillis() / LOOK.toMillis());
         for (long i = 0; i < looks; i++) {
             if (await(process) || of(List.of(server)).isEmpty()) {

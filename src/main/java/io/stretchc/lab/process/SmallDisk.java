@@ -47,20 +47,20 @@ final class SmallDisk {
             } finally {
                 Files.delete(somewhere);
             }
-        } catch (LabFault | IOException e) {
+        } catch (LocalServerException | IOException e) {
             return false;
         }
     }
 
     /** Moves a store to a small disk, unless it is on one. The server must not run. */
-    static void fill(Path store) throws LabFault {
+    static void fill(Path store) throws LocalServerException {
         if (!holds(store)) {
             run(FILL, store);
         }
     }
 
     /** Moves a store back to the disk of the lab, if it is on a small one. The server must not run. */
-    static void free(Path store) throws LabFault {
+    static void free(Path store) throws LocalServerException {
         if (holds(store)) {
             run(FREE, store);
         }
@@ -74,12 +74,12 @@ final class SmallDisk {
         }
     }
 
-    private static void run(String script, Path store) throws LabFault {
+    private static void run(String script, Path store) throws LocalServerException {
         ProcessResult result =
                 ProcessRunner.run(LIMIT, "sh", "-c", script, "sh", store.toString(), Integer.toString(FREE_KB), DEVICE);
         if (!result.ok()) {
-            throw LabFault.unreachable("The store " + store + " cannot be moved to another disk (" + result.reason()
-                    + "). Mounting a disk needs Linux and the right to mount, which root has.");
+            throw LocalServerException.unreachable("The store " + store + " cannot be moved to another disk ("
+                    + result.reason() + "). Mounting a disk needs Linux and the right to mount, which root has.");
         }
     }
 }

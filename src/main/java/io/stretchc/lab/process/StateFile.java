@@ -35,7 +35,7 @@ record StateFile(Path file) {
      * @return empty when there is none
      * @throws LabFault when its content is not the state of a lab, for example after an edit by hand
      */
-    Optional<LabState> read() throws LabFault {
+    Optional<LabState> read() throws LocalServerException {
         try {
             if (Files.size(file) > LARGEST) {
                 throw broken("the file is too large");
@@ -50,21 +50,21 @@ record StateFile(Path file) {
         }
     }
 
-    private LabFault broken(String why) {
-        return LabFault.refused(
+    private LocalServerException broken(String why) {
+        return LocalServerException.refused(
                 "The state of the lab, " + file + ", is not usable: " + why + ". `stretchc lab down --lab "
                         + Objects.requireNonNull(file.getParent()).getFileName()
                         + "` ends its processes and deletes it.");
     }
 
-    void write(LabState state) throws LabFault {
+    void write(LabState state) throws LocalServerException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.deleteIfExists(fresh);
             Files.writeString(Files.createFile(fresh, OwnerOnly.file()), JsonResult.lines(tree(state)));
             AtomicFile.replace(fresh, file);
         } catch (IOException e) {
-            throw LabFault.unreachable("The state of the lab cannot be written to " + file
+            throw LocalServerException.unreachable("The state of the lab cannot be written to " + file
                     + ". Check the space on the disk and the" + " permissions of the directory.");
         }
     }
@@ -77,8 +77,8 @@ record StateFile(Path file) {
         return tree;
     }
 
-    private static Map<String, Object> tree(LabServer server) {
-        Map<String, Object> tree = Mapping.Style.SPARSE.of(LabServer.class).tree(server);
+    private static Map<String, Object> tree(LocalServer server) {
+        Map<String, Object> tree = Mapping.Style.SPARSE.of(LocalServer.class).tree(server);
         tree.put(ROLE, server.role().directory());
         return tree;
     }

@@ -15,7 +15,7 @@ public record Diagnostic(
     /**
      * A finding with the severity of its code.
      *
-     * @param text the fact, an empty line, and the way to fix it, with places for values as in {@link Quote#text}
+     * @param text the fact, an empty line, and the way to fix it, with places for values as in {@link Messages#text}
      */
     @FormatMethod
     public static Diagnostic of(
@@ -25,7 +25,7 @@ public record Diagnostic(
             List<Related> related,
             @FormatString String text,
             @Nullable Object... values) {
-        String[] parts = Quote.text(text, values).split("\n\n", 2);
+        String[] parts = Messages.text(text, values).split("\n\n", 2);
         return new Diagnostic(code, code.severity(), file, span, parts[0], parts[1], related);
     }
 

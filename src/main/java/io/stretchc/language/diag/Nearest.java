@@ -33,7 +33,9 @@ public final class Nearest {
 
     /** The question whether that name was meant, after a blank; empty if none is close. */
     public static String question(String typed, Collection<String> known) {
-        return to(typed, known).map(n -> " Did you mean " + Quote.of(n) + "?").orElse("");
+        return to(typed, known)
+                .map(n -> " Did you mean " + Messages.of(n) + "?")
+                .orElse("");
     }
 
     private static boolean cut(String a, String b) {

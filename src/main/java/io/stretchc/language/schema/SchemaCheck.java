@@ -3,9 +3,9 @@ package io.stretchc.language.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.language.diag.Secrets;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.SourceDocument;
@@ -50,7 +50,7 @@ public record SchemaCheck(TopologySchema schema) {
         }
         var all = new ArrayList<>(shown);
         Diagnostic last = all.remove(all.size() - 1);
-        String rest = last.fix() + " The schema has " + Quote.number(more)
+        String rest = last.fix() + " The schema has " + Messages.number(more)
                 + " more findings, which are not shown; run again after fixing these.";
         all.add(new Diagnostic(
                 last.code(), last.severity(), last.file(), last.span(), last.message(), rest, last.related()));
@@ -87,7 +87,7 @@ public record SchemaCheck(TopologySchema schema) {
             unknownKey(e, at, found, broken);
             return;
         }
-        String name = at.parent() == null ? "" : Quote.of(readable(at));
+        String name = at.parent() == null ? "" : Messages.of(readable(at));
         var wording = new SchemaWording(e, e.keyword(), value, name);
         found.add(wording.code(), at, "%s", wording.text());
     }
@@ -108,7 +108,7 @@ public record SchemaCheck(TopologySchema schema) {
         broken.add(where);
         List<String> known = TopologySchema.keysAround(e);
         String fix = Nearest.to(key, known)
-                .map(m -> "Did you mean " + Quote.of(m) + "?")
+                .map(m -> "Did you mean " + Messages.of(m) + "?")
                 .orElse("Known keys here: " + String.join(", ", known) + ".");
         if (key.equals("consumers")
                 && at.parent() != null
@@ -116,7 +116,7 @@ public record SchemaCheck(TopologySchema schema) {
             fix = "stretchc does not manage consumers. Remove the key, and create them in the application or with"
                     + " `nats consumer add`.";
         }
-        String name = at.parent() == null ? "the file" : Quote.of(readable(at));
+        String name = at.parent() == null ? "the file" : Messages.of(readable(at));
         found.add(Code.SC101, where, "The key `%s` is unknown in %s.\n\n%s", key, name, fix);
     }
 

@@ -2,8 +2,8 @@ package io.stretchc.language.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
-import io.stretchc.language.diag.Quote;
 import io.stretchc.platform.json.JsonText;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,13 +28,13 @@ record SchemaWording(BrokenRule broken, String keyword, JsonNode value, String n
     /** The fact, an empty line, and the way to fix it. */
     String text() {
         String rule = broken.rule().asText();
-        String shown = Quote.of(value.isTextual() ? value.asText() : value.toString());
+        String shown = Messages.of(value.isTextual() ? value.asText() : value.toString());
         String refused = "The value " + shown + " is not allowed for " + name + ".\n\n";
         String count = entries() + ", where at " + (keyword.startsWith("min") ? "least " : "most ") + rule
                 + " is expected.\n\n";
         return switch (keyword) {
             case "required" ->
-                "The key " + Quote.of(broken.property()) + " is missing in " + (name.isEmpty() ? "the file" : name)
+                "The key " + Messages.of(broken.property()) + " is missing in " + (name.isEmpty() ? "the file" : name)
                         + ".\n\nAdd `" + broken.property() + ":`"
                         + example(broken.around().path("properties").path(broken.property())) + ".";
             case "type" ->
@@ -44,7 +44,7 @@ record SchemaWording(BrokenRule broken, String keyword, JsonNode value, String n
             case "minItems" -> count + "Add an entry.";
             case "maxItems" -> count + "Remove the surplus entries.";
             case "minProperties", "maxProperties" ->
-                count + "Give one of " + Quote.all(TopologySchema.keysAround(broken)) + ".";
+                count + "Give one of " + Messages.all(TopologySchema.keysAround(broken)) + ".";
             case "minimum" -> refused + "Give at least " + rule + ".";
             case "maximum" -> refused + "Give at most " + rule + ".";
             case "minLength" -> "The value of " + name + " is empty.\n\nEnter a text" + example(broken.around()) + ".";
@@ -58,7 +58,7 @@ record SchemaWording(BrokenRule broken, String keyword, JsonNode value, String n
 
     private String form() {
         var forms = new ArrayList<String>();
-        broken.around().path("examples").forEach(e -> forms.add(Quote.of(e.asText())));
+        broken.around().path("examples").forEach(e -> forms.add(Messages.of(e.asText())));
         String few = String.join(" or ", forms.subList(0, Math.min(3, forms.size())));
         return few.isEmpty() ? "See the schema for the required form." : "Use a form such as " + few + ".";
     }
@@ -87,11 +87,11 @@ record SchemaWording(BrokenRule broken, String keyword, JsonNode value, String n
         JsonNode rule = broken.rule();
         List<String> allowed = rule.isArray() ? JsonText.texts(rule) : List.of(rule.asText());
         if (allowed.size() == 1) {
-            return "Write " + Quote.of(allowed.get(0)) + ".";
+            return "Write " + Messages.of(allowed.get(0)) + ".";
         }
         String all = "Allowed: " + String.join(", ", allowed) + ".";
         return Nearest.to(value.asText(), allowed)
-                .map(m -> "Did you mean " + Quote.of(m) + "? " + all)
+                .map(m -> "Did you mean " + Messages.of(m) + "? " + all)
                 .orElse(all);
     }
 
@@ -113,8 +113,8 @@ record SchemaWording(BrokenRule broken, String keyword, JsonNode value, String n
             case ARRAY -> "a list";
             case OBJECT, POJO -> "a mapping";
             case BOOLEAN -> "the boolean `" + value.asText() + "`";
-            case NUMBER -> "the number " + Quote.of(value.asText());
-            case STRING, BINARY -> "the text " + Quote.of(value.asText());
+            case NUMBER -> "the number " + Messages.of(value.asText());
+            case STRING, BINARY -> "the text " + Messages.of(value.asText());
         };
     }
 

@@ -4,8 +4,8 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Quote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -35,7 +35,7 @@ public final class Diagnostics {
     /**
      * Adds a finding at a path with the code's own severity.
      *
-     * @param text the fact, an empty line, and the way to fix it, with places for values as in {@link Quote#text}
+     * @param text the fact, an empty line, and the way to fix it, with places for values as in {@link Messages#text}
      */
     @FormatMethod
     public void add(Code code, Path at, @FormatString String text, @Nullable Object... values) {

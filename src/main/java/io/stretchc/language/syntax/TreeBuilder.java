@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Result;
 import io.stretchc.language.diag.Span;
 import io.stretchc.language.syntax.SourceNode.Entry;
@@ -56,7 +56,7 @@ final class TreeBuilder {
         boolean large = built.size > MAX_NODES || merged > MAX_NODES;
         if (large || built.depth > YamlReader.MAX_DEPTH) {
             String limit = large
-                    ? "expand into more than " + Quote.number(MAX_NODES) + " values"
+                    ? "expand into more than " + Messages.number(MAX_NODES) + " values"
                     : "nest mappings and lists more than " + YamlReader.MAX_DEPTH + " levels deep";
             add(Code.YM104, span(root), """
                     The aliases of this document %s.

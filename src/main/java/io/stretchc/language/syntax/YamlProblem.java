@@ -2,7 +2,7 @@ package io.stretchc.language.syntax;
 
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Span;
 import java.util.List;
 import java.util.Objects;
@@ -126,12 +126,12 @@ final class YamlProblem {
         for (Wording wording : WORDINGS) {
             Matcher found = Pattern.compile(wording.problem).matcher(problem);
             if (found.find()) {
-                String value = found.groupCount() == 0 ? "" : Quote.plain(found.group(1));
+                String value = found.groupCount() == 0 ? "" : Messages.plain(found.group(1));
                 List<Diagnostic.Related> related = wording.related.isEmpty() || begun == null
                         ? List.of()
                         : List.of(new Diagnostic.Related(file, begun, wording.related));
                 Span at = wording.begun && begun != null ? begun : here;
-                String told = Quote.joined(wording.text).replace("{}", value);
+                String told = Messages.joined(wording.text).replace("{}", value);
                 return Diagnostic.of(Code.YM101, file, at, related, "%s", told);
             }
         }

@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Result;
 import io.stretchc.language.diag.Span;
 import java.io.StringReader;
@@ -77,7 +77,7 @@ public final class YamlReader {
             String problem = String.valueOf(e.getMessage());
             String why = problem.contains("Nesting Depth")
                     ? "Mappings and lists are nested more than " + MAX_DEPTH + " levels deep."
-                    : "The YAML cannot be read: " + Quote.plain(problem) + ".";
+                    : "The YAML cannot be read: " + Messages.plain(problem) + ".";
             return failure(file, Code.YM101, Span.START, "%s\n\nSimplify the document.", why);
         }
     }
@@ -97,7 +97,7 @@ public final class YamlReader {
                         This line has %s characters; the limit is %s.
 
                         Check that this file is a topology, and break the line.
-                        """, Quote.number(length), Quote.number(MAX_LINE));
+                        """, Messages.number(length), Messages.number(MAX_LINE));
             }
             from += length + 1;
         }

@@ -7,7 +7,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.lab.binary.ProcessResult;
 import io.stretchc.lab.binary.ProcessRunner;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -81,7 +81,7 @@ public record CommandDriver(
         }
         ServerModel model = model(action.server(), action.role()).orElseThrow();
         if (!emptyStores.confirms(action, model)) {
-            return new Outcome.Failed(Quote.text("""
+            return new Outcome.Failed(Messages.text("""
                     `%s` was not started: nobody has confirmed that its store `%s` on `%s` is empty. Rename the store if
                     it has any files, and give `--stores-empty`.""", model.name(), model.storeDir(), model.host()));
         }
@@ -228,7 +228,7 @@ public record CommandDriver(
         }
         Optional<ServerModel> model = model(server(action), action.role());
         if (model.isEmpty()) {
-            return Optional.of(Quote.text("""
+            return Optional.of(Messages.text("""
                     the topology does not have `%s`, and so not its host; a plan that is made with `--from OLD` takes it from the
                     topology before""", server(action)));
         }
@@ -292,7 +292,7 @@ public record CommandDriver(
     }
 
     private static String missing(String program) {
-        return "The command " + Quote.of(program)
+        return "The command " + Messages.of(program)
                 + " of `lifecycle` cannot be run. Check that it exists and is executable.";
     }
 

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.lifecycle;
 
 import io.stretchc.lab.binary.ProcessResult;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Secrets;
 import java.util.Collection;
 import java.util.Comparator;
@@ -53,7 +53,7 @@ final class CommandTranscript {
 
     /** The command on one line. */
     String commandLine(List<String> words) {
-        return Quote.shown(redact(String.join(" ", words)));
+        return Messages.shown(redact(String.join(" ", words)));
     }
 
     /** The last lines of standard output, then those of standard error, each indented and with its line break. */
@@ -73,7 +73,7 @@ final class CommandTranscript {
 
     private static String printable(String line) {
         String end = line.length() > MAX_LINE_LENGTH ? "..." + line.substring(line.length() - MAX_LINE_LENGTH) : line;
-        return Quote.shown(end.replace('\t', ' ').stripTrailing());
+        return Messages.shown(end.replace('\t', ' ').stripTrailing());
     }
 
     private String redact(String text) {

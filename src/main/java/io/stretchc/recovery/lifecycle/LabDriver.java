@@ -2,12 +2,12 @@ package io.stretchc.recovery.lifecycle;
 
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Processes;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -32,7 +32,7 @@ public record LabDriver(
         implements LocalDriver {
     /** What is done with a server of an open lab. */
     private interface Change {
-        Outcome with(Lab lab, LabServer server) throws LabFault, IOException;
+        Outcome with(Lab lab, LocalServer server) throws LocalServerException, IOException;
     }
 
     @Override
@@ -79,7 +79,7 @@ public record LabDriver(
     }
 
     private static Outcome did(String what, ServerName server, String how) {
-        return new Outcome.Acted("the lab " + what + " " + Quote.of(server) + how + ".");
+        return new Outcome.Acted("the lab " + what + " " + Messages.of(server) + how + ".");
     }
 
     /** The server that runs, if one does, else the one that the topology has. */
@@ -89,28 +89,28 @@ public record LabDriver(
                 lab -> Stream.concat(
                         lab.running().keySet().stream().filter(s -> s.is(server, role)),
                         lab.state().servers().stream().filter(s -> s.role() == role)),
-                "The lab has no server " + Quote.of(server) + "; start the lab again from the current topology.",
+                "The lab has no server " + Messages.of(server) + "; start the lab again from the current topology.",
                 change);
     }
 
     @Override
-    public Outcome running(ServerName server, String otherwise, Deed deed) {
+    public Outcome running(ServerName server, String otherwise, ServerOperation deed) {
         return open(
                 server,
                 lab -> lab.running().keySet().stream(),
-                "The lab is not running " + Quote.of(server) + "." + otherwise,
+                "The lab is not running " + Messages.of(server) + "." + otherwise,
                 (lab, found) -> deed.with(found));
     }
 
     /** Opens the lab, which only one can do at a time, and does something with one of these servers. */
     private synchronized Outcome open(
-            ServerName server, Function<Lab, Stream<LabServer>> among, String none, Change change) {
+            ServerName server, Function<Lab, Stream<LocalServer>> among, String none, Change change) {
         try (Lab lab = Lab.open(home, name, environment)) {
-            Optional<LabServer> found = among.apply(lab)
+            Optional<LocalServer> found = among.apply(lab)
                     .filter(s -> s.cluster().equals(cluster) && s.name().equals(server))
                     .findFirst();
             return found.isEmpty() ? new Outcome.Failed(none) : change.with(lab, found.get());
-        } catch (LabFault | IOException e) {
+        } catch (LocalServerException | IOException e) {
             return new Outcome.Failed(String.valueOf(e.getMessage()));
         }
     }

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.lifecycle;
 
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Processes;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.run.Driver;
@@ -12,8 +12,8 @@ import java.nio.file.Path;
 /** Drives servers that run as processes of this machine. */
 interface LocalDriver extends Driver {
     /** What is done with a server. */
-    interface Deed {
-        Outcome with(LabServer server) throws LabFault, IOException;
+    interface ServerOperation {
+        Outcome with(LocalServer server) throws LocalServerException, IOException;
     }
 
     /** The directory for copies of stores. */
@@ -24,7 +24,7 @@ interface LocalDriver extends Driver {
      *
      * @param otherwise what to do if none runs, as a sentence with a blank before it
      */
-    Outcome running(ServerName name, String otherwise, Deed deed);
+    Outcome running(ServerName name, String otherwise, ServerOperation deed);
 
     @Override
     default boolean copies() {

@@ -3,10 +3,10 @@ package io.stretchc.recovery.lifecycle;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.process.LabFault;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Processes;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -50,27 +50,27 @@ public record ProcessDriver(
                 return ServerFile.missing(server.configuration());
             }
             if (!Processes.of(List.of(server)).isEmpty()) {
-                return new Outcome.Acted(Quote.of(action.server()) + " is running already.");
+                return new Outcome.Acted(Messages.of(action.server()) + " is running already.");
             }
             if (action.blank() && !empty(server.store())) {
-                return new Outcome.Failed("The store of " + Quote.of(action.server()) + ", " + server.store()
+                return new Outcome.Failed("The store of " + Messages.of(action.server()) + ", " + server.store()
                         + ", must be empty, but is not. Move it away.");
             }
             prepareLog(server);
             run(server);
             return new Outcome.Acted(
-                    "started " + Quote.of(action.server()) + "; its output goes to " + server.log() + ".");
+                    "started " + Messages.of(action.server()) + "; its output goes to " + server.log() + ".");
         });
     }
 
     /** Creates the log file first, so that a server is not stopped and then fails to start for the lack of one. */
-    private static void prepareLog(LabServer server) throws IOException {
+    private static void prepareLog(LocalServer server) throws IOException {
         Files.createDirectories(server.log().toAbsolutePath().getParent());
         Files.newOutputStream(server.log(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)
                 .close();
     }
 
-    private static void run(LabServer server) throws LabFault {
+    private static void run(LocalServer server) throws LocalServerException {
         Processes.startAndWait(server, Path.of("").toAbsolutePath(), Map.of());
     }
 
@@ -83,7 +83,7 @@ public record ProcessDriver(
         Role role = Objects.requireNonNullElse(action.role(), Role.SERVER);
         Path file = named(reads)
                 .filter(s -> action.starts() == null || s.role() == role)
-                .map(LabServer::configuration)
+                .map(LocalServer::configuration)
                 .filter(Files::isRegularFile)
                 .findFirst()
                 .orElse(root().resolve(role.directory()).resolve(reads + ".conf"));
@@ -109,8 +109,8 @@ public record ProcessDriver(
                     .forEach(text -> ServerFile.remove(server.configuration(), text));
             return new Outcome.Acted(
                     ended
-                            ? "stopped " + Quote.of(action.server()) + "."
-                            : Quote.of(action.server()) + " is not running on this machine.");
+                            ? "stopped " + Messages.of(action.server()) + "."
+                            : Messages.of(action.server()) + " is not running on this machine.");
         });
     }
 
@@ -125,15 +125,15 @@ public record ProcessDriver(
                 return elsewhere(server, "", "restarted from here. Restart");
             }
             run(server);
-            return new Outcome.Acted("restarted " + Quote.of(action.server()) + ".");
+            return new Outcome.Acted("restarted " + Messages.of(action.server()) + ".");
         });
     }
 
     @Override
     public Outcome upgrade(UpgradeServer action, boolean answers) {
         return change(action.server(), action.role(), server -> {
-            LabServer before = server.on(action.from(), binaries.of(action.from()));
-            LabServer after = server.on(action.to(), binaries.of(action.to()));
+            LocalServer before = server.on(action.from(), binaries.of(action.from()));
+            LocalServer after = server.on(action.to(), binaries.of(action.to()));
             prepareLog(after);
             if (!Processes.end(before) && answers) {
                 return elsewhere(before, "nats-server " + action.from() + " and ", "upgraded from here. Upgrade");
@@ -143,60 +143,60 @@ public record ProcessDriver(
             }
             run(after);
             return new Outcome.Acted(
-                    "restarted " + Quote.of(action.server()) + " with nats-server " + action.to() + ".");
+                    "restarted " + Messages.of(action.server()) + " with nats-server " + action.to() + ".");
         });
     }
 
-    private static Outcome elsewhere(LabServer server, String release, String done) {
-        return new Outcome.Failed(Quote.text("""
+    private static Outcome elsewhere(LocalServer server, String release, String done) {
+        return new Outcome.Failed(Messages.text("""
                 `%s` is not running on this machine with %sthe configuration %s, so it cannot be %s it where it
                 runs.""", server.name(), release, server.configuration(), done));
     }
 
     @Override
-    public Outcome running(ServerName name, String otherwise, Deed deed) {
-        Optional<LabServer> server =
+    public Outcome running(ServerName name, String otherwise, ServerOperation deed) {
+        Optional<LocalServer> server =
                 named(name).filter(s -> !Processes.of(List.of(s)).isEmpty()).findFirst();
         return server.isEmpty()
-                ? new Outcome.Failed(Quote.of(name) + " is not running on this machine with a configuration from " + out
-                        + "." + otherwise)
+                ? new Outcome.Failed(Messages.of(name) + " is not running on this machine with a configuration from "
+                        + out + "." + otherwise)
                 : done(server.get(), s -> {
                     Stream.ofNullable(former.get(name)).forEach(text -> ServerFile.keep(s.configuration(), text));
                     return deed.with(s);
                 });
     }
 
-    private Outcome change(ServerName name, Role role, Deed deed) {
-        return server(name, role).map(s -> done(s, deed)).orElseGet(() -> new Outcome.Failed(Quote.text("""
+    private Outcome change(ServerName name, Role role, ServerOperation deed) {
+        return server(name, role).map(s -> done(s, deed)).orElseGet(() -> new Outcome.Failed(Messages.text("""
                         The topology has no server `%s`.""", name)));
     }
 
-    private static Outcome done(LabServer server, Deed deed) {
+    private static Outcome done(LocalServer server, ServerOperation deed) {
         try {
             return deed.with(server);
-        } catch (LabFault e) {
+        } catch (LocalServerException e) {
             return new Outcome.Failed(e.getMessage());
         } catch (IOException e) {
-            return new Outcome.Failed("The store or the log of " + Quote.of(server.name())
+            return new Outcome.Failed("The store or the log of " + Messages.of(server.name())
                     + " cannot be used. Check the permissions and the free space.");
         }
     }
 
     /** The server that runs, if one does, else the one that the topology has. */
-    private Optional<LabServer> server(ServerName name, Role role) {
-        List<LabServer> all = named(name).filter(s -> s.is(name, role)).toList();
+    private Optional<LocalServer> server(ServerName name, Role role) {
+        List<LocalServer> all = named(name).filter(s -> s.is(name, role)).toList();
         return Processes.of(all).keySet().stream()
                 .findFirst()
                 .or(() -> all.stream().filter(s -> s.role() == role).findFirst());
     }
 
-    private Stream<LabServer> named(ServerName name) {
+    private Stream<LocalServer> named(ServerName name) {
         return cluster.all().filter(m -> m.name().equals(name)).map(this::process);
     }
 
-    private LabServer process(ServerModel model) {
+    private LocalServer process(ServerModel model) {
         Path root = root();
-        return new LabServer(
+        return new LocalServer(
                 model.name(),
                 model.role(),
                 cluster.name(),

@@ -3,7 +3,7 @@ package io.stretchc.recovery.lifecycle;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.compile.TagsLine;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.recovery.run.Driver.Outcome;
@@ -27,7 +27,7 @@ final class ServerFile {
                 file,
                 server,
                 text -> TagsLine.changed(text, tags),
-                "the tags of " + Quote.of(server) + " in " + file + " are " + Quote.all(tags) + ".");
+                "the tags of " + Messages.of(server) + " in " + file + " are " + Messages.all(tags) + ".");
     }
 
     /** Says that the file of a server is not there, and how it comes there. */
@@ -97,6 +97,6 @@ final class ServerFile {
 
     @FormatMethod
     private static Outcome.Failed failed(@FormatString String why, @Nullable Object... values) {
-        return new Outcome.Failed(Quote.text(why, values));
+        return new Outcome.Failed(Messages.text(why, values));
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.recovery.lifecycle;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.AtomicFile;
@@ -47,7 +47,7 @@ final class StoreCopy {
     /** The store is not what a running server leaves on disk, so a copy of it would be worthless. */
     static final class UnusableStore extends IOException {
         UnusableStore(Path path, String problem) {
-            super(Quote.shown(path.toString()) + " " + problem);
+            super(Messages.shown(path.toString()) + " " + problem);
         }
     }
 
@@ -55,17 +55,17 @@ final class StoreCopy {
     static Outcome of(ServerName server, Path store, Path copies) {
         Path target = copies.resolve(server.text());
         try {
-            return new Outcome.Acted(
-                    "The store of " + Quote.of(server) + " was copied to " + target + ": " + copy(store, target) + ".");
+            return new Outcome.Acted("The store of " + Messages.of(server) + " was copied to " + target + ": "
+                    + copy(store, target) + ".");
         } catch (FileAlreadyExistsException e) {
-            return new Outcome.Failed("The store of " + Quote.of(server) + " was not copied, since " + target
+            return new Outcome.Failed("The store of " + Messages.of(server) + " was not copied, since " + target
                     + " exists already. Name another directory with `--copies`.");
         } catch (UnusableStore e) {
-            return new Outcome.Failed("The store of " + Quote.of(server) + " was not copied: " + e.getMessage()
+            return new Outcome.Failed("The store of " + Messages.of(server) + " was not copied: " + e.getMessage()
                     + ". Copy the directory that the server uses yourself, then run apply with `--copies-made`.");
         } catch (IOException e) {
-            return new Outcome.Failed("The store of " + Quote.of(server) + " cannot be copied to " + copies + ": "
-                    + Quote.sentence(String.valueOf(e.getMessage()))
+            return new Outcome.Failed("The store of " + Messages.of(server) + " cannot be copied to " + copies + ": "
+                    + Messages.sentence(String.valueOf(e.getMessage()))
                     + ". Check its free space and its permissions, or name another directory with `--copies`.");
         }
     }

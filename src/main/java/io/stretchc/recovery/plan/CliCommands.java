@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ContextSpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -67,7 +67,7 @@ record CliCommands(ClusterModel cluster, ServerVersion version, Map<List<Object>
                 .toList();
         return names.isEmpty()
                 ? ""
-                : Quote.text("put %s into OUT/%s, beside `accounts.conf`; then", names, cluster.directory()) + " ";
+                : Messages.text("put %s into OUT/%s, beside `accounts.conf`; then", names, cluster.directory()) + " ";
     }
 
     /** The line of a configuration that has the tags. */

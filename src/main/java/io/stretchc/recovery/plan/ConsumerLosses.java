@@ -6,7 +6,7 @@ import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ConsumerLoss.Fate;
 import io.stretchc.recovery.steps.Action;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * <p>A consumer with one replica can also start anew when a server that runs leaves its stream: the meta leader then assigns it again (2.10.27 if it was on that server, 2.12.15 on any).
  */
 final class ConsumerLosses {
-    private final Facts facts;
+    private final PlanningContext facts;
     private final boolean forGood;
     private final Set<String> alive = new HashSet<>();
 
@@ -47,7 +47,7 @@ final class ConsumerLosses {
     /** By what they depend on: thousands of streams have the same reason. */
     private final Map<List<Object>, String> reasons = new HashMap<>();
 
-    ConsumerLosses(Facts facts, Scenario scenario, List<Step> steps) {
+    ConsumerLosses(PlanningContext facts, Scenario scenario, List<Step> steps) {
         this.facts = facts;
         facts.answering.values().forEach(s -> alive.add(s.peer()));
         forGood = scenario.recovers();
@@ -85,7 +85,7 @@ final class ConsumerLosses {
                         facts.snapshot.gaps().stream().anyMatch(g -> g.subject().equals("account " + f.account())))
                 .map(f -> f.id().path())
                 .toList();
-        return streams.isEmpty() ? Stream.of() : Stream.of(Quote.text("""
+        return streams.isEmpty() ? Stream.of() : Stream.of(Messages.text("""
                         Nobody lists the consumers of %s now. Those whose copies are all on silent servers start anew by their
                         `deliver_policy`, although this plan does not name them. `stretchc.json` in a backup of the stream has
                         their positions.""", streams));
@@ -102,7 +102,7 @@ final class ConsumerLosses {
                         .toList();
         if (!single.isEmpty()) {
             String command = ShellWord.line(stream.name(), single.get(0).name());
-            losses.add(loss(stream, single, Fate.LOST, Quote.text("""
+            losses.add(loss(stream, single, Fate.LOST, Messages.text("""
                     A server leaves the stream, and a consumer with one replica can then start anew on another server: what was
                     acknowledged may be delivered again. To keep the position, first give it as many replicas as the stream has:
                     `nats consumer edit --replicas=%s %s`.""", replicas, command)));
@@ -154,10 +154,10 @@ final class ConsumerLosses {
                     yield "The stream is created anew, without them. Their applications must create them again, and delivery"
                             + " starts anew.";
                 }
-                String only = silent.isEmpty() ? "" : ", only one that does not (" + Quote.all(silent) + ")";
-                String keep = forGood ? "" : Quote.text("""
+                String only = silent.isEmpty() ? "" : ", only one that does not (" + Messages.all(silent) + ")";
+                String keep = forGood ? "" : Messages.text("""
                         To keep the position, do not apply this plan, and start %s instead.""", servers);
-                yield Quote.text("""
+                yield Messages.text("""
                         No server that answers has a copy%s. With other servers, delivery starts anew by the `deliver_policy`: what
                         was acknowledged may be delivered again. %s""", only, keep).strip();
             }
@@ -167,7 +167,7 @@ final class ConsumerLosses {
             case GOES_BACK ->
                 "They come back with the stream, at the positions in its backup: what was acknowledged later may be delivered"
                         + " again. Consumers that are younger than the backup are lost.";
-            case WAITS -> Quote.text("""
+            case WAITS -> Messages.text("""
                     The copies are away with %s. Nothing is delivered until %s [is|are] back; with the data that was there,
                     delivery then goes on from the position.""", servers, servers);
         };

@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
@@ -61,17 +61,18 @@ final class CopyingStreams {
                 names(left, s -> !sources(s).isEmpty() && ServerFact.RESTORED_SOURCES_TAKEN_AGAIN.isTrueFor(version));
         // a copy of one with subjects of its own would have the same
         List<String> waiting = names(left, s -> s.config().subjects().isEmpty() && !again.contains(s.name()));
-        String why = lost.why() + " " + Quote.text("""
+        String why = lost.why() + " " + Messages.text("""
                 What was copied from it is still in %s: save that with `stretchc backup`.""", names(left, s -> true));
         if (!waiting.isEmpty()) {
-            why += " " + Quote.text("""
+            why += " " + Messages.text("""
                     %s [copies|copy] nothing more until this stream has passed the last of these messages, and never
                     [gets|get] what it stores until then. When this plan is done, create another copy beside [it|them]:
                     `nats stream copy %s`.""", waiting, ShellWord.line(waiting.get(0), waiting.get(0) + "_2"));
         }
         if (!again.isEmpty() && lost.backup() != null) {
             why += " "
-                    + Quote.text("On nats-server %s, %s [takes|take] all restored messages once more.", version, again);
+                    + Messages.text(
+                            "On nats-server %s, %s [takes|take] all restored messages once more.", version, again);
         }
         return lost.because(why);
     }

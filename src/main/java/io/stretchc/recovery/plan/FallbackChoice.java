@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses for each stream: a server that has its tags already, one that is lent the tags, the next fallback, or to wait. Safety comes first: a majority is alive, unique tags differ, no fewer sites than before, and no silent server can be chosen. Then comes the choice that moves the fewest replicas.
  */
-record FallbackChoice(Facts facts, PlacementSearch homes, Lending lending, Spread spread) {
+record FallbackChoice(PlanningContext facts, PlacementSearch homes, TemporaryTagAllocator lending, Spread spread) {
     /**
      * The decision about a stream with silent servers.
      *
@@ -28,16 +28,16 @@ record FallbackChoice(Facts facts, PlacementSearch homes, Lending lending, Sprea
      * @param steps adds what is done; null if the stream stays as it is until its servers are back
      */
     record Falling(
-            SurvivingStream fate,
+            StreamAssessment fate,
             List<ServerName> dead,
             int before,
             String why,
             @Nullable Consumer<StreamMoves> steps) {}
 
     /** Decides for the streams with silent members; the others are not in the result. */
-    List<Falling> of(List<SurvivingStream> fates) {
+    List<Falling> of(List<StreamAssessment> fates) {
         var all = new ArrayList<>(
-                fates.stream().filter(SurvivingStream::lost).map(this::decide).toList());
+                fates.stream().filter(StreamAssessment::lost).map(this::decide).toList());
         all.replaceAll(this::heldAgainstAllThatIsLent);
         var used = new TreeSet<ServerName>();
         all.stream()
@@ -47,11 +47,11 @@ record FallbackChoice(Facts facts, PlacementSearch homes, Lending lending, Sprea
         return all;
     }
 
-    private List<ServerName> live(SurvivingStream fate) {
+    private List<ServerName> live(StreamAssessment fate) {
         return fate.members().stream().filter(facts::answers).toList();
     }
 
-    private Falling decide(SurvivingStream fate) {
+    private Falling decide(StreamAssessment fate) {
         List<ServerName> members = fate.members();
         List<ServerName> dead = facts.silent(members);
         List<ServerName> live = live(fate);
@@ -96,13 +96,13 @@ record FallbackChoice(Facts facts, PlacementSearch homes, Lending lending, Sprea
                     dead,
                     before,
                     lenders,
-                    "of the fallback " + Quote.of(lending.through(lenders.get(0), Objects.requireNonNull(from)))
+                    "of the fallback " + Messages.of(lending.through(lenders.get(0), Objects.requireNonNull(from)))
                             + ", which " + (lenders.size() == 1 ? "is" : "are") + " lent its tags"
-                            + next.map(p -> "; at " + Quote.all(p.tags()) + " " + moved + " replicas would move")
+                            + next.map(p -> "; at " + Messages.all(p.tags()) + " " + moved + " replicas would move")
                                     .orElse(""));
         }
         if (next.isPresent()) {
-            String why = Quote.text("""
+            String why = Messages.text("""
                     %s Its fallback `%s` has enough servers for all of it, in no fewer sites than now: %s of its replicas
                     move, %s bytes each. No spare server can be lent its
                     tags.""", alive(fate), next.get().name(), moved, fate.bytes());
@@ -113,7 +113,7 @@ record FallbackChoice(Facts facts, PlacementSearch homes, Lending lending, Sprea
     }
 
     /** All members answer, but there are too few: a removal found no server for the others, and nothing adds one since. */
-    private Falling missing(SurvivingStream fate, List<ServerName> members) {
+    private Falling missing(StreamAssessment fate, List<ServerName> members) {
         int wanted = fate.replicas() - members.size();
         String has = "it has " + members.size() + " of " + fate.replicas() + " replicas";
         if (wanted <= 0) {
@@ -123,53 +123,54 @@ record FallbackChoice(Facts facts, PlacementSearch homes, Lending lending, Sprea
         if (own.size() < wanted) {
             return waits(fate, """
                     %s, and %s that answers has its tags. Start its servers, or give it another
-                    placement.""", has, own.isEmpty() ? "no other server" : "only " + Quote.all(own));
+                    placement.""", has, own.isEmpty() ? "no other server" : "only " + Messages.all(own));
         }
         own.stream().limit(wanted).forEach(lending::counts);
-        String why = Quote.text("""
+        String why = Messages.text("""
                 All its members answer, but %s. %s [has|have] its tags, and nothing adds a replica by itself. Scaled to the
                 members that it has, and back, it gets the missing %s.""", has, own, wanted == 1 ? "one" : wanted);
         return new Falling(fate, List.of(), 0, why, c -> c.refill(fate, members.size(), why));
     }
 
-    private Falling remapped(SurvivingStream fate, List<ServerName> dead, int before, List<ServerName> by, String how) {
+    private Falling remapped(
+            StreamAssessment fate, List<ServerName> dead, int before, List<ServerName> by, String how) {
         by.stream().limit(dead.size()).forEach(lending::counts);
         String one = by.size() > dead.size() ? "one of " : "";
-        String why = Quote.text("""
+        String why = Messages.text("""
                 %s %s [is|are] replaced by %s%s, %s: %s [replica is|replicas are] copied,
                 %s bytes.""", alive(fate), dead, one, by, how, dead.size(), fate.bytes());
         String undo = "`stretchc plan fallback --undo`, when the server is back";
         return new Falling(fate, dead, before, why, c -> c.replace(fate, dead, undo, why));
     }
 
-    private String alive(SurvivingStream fate) {
+    private String alive(StreamAssessment fate) {
         return live(fate).size() + " of " + fate.replicas() + " replicas are alive.";
     }
 
     @FormatMethod
-    private static Falling waits(SurvivingStream fate, @FormatString String why, @Nullable Object... values) {
-        return new Falling(fate, List.of(), 0, "The " + fate.label() + " waits: " + Quote.text(why, values), null);
+    private static Falling waits(StreamAssessment fate, @FormatString String why, @Nullable Object... values) {
+        return new Falling(fate, List.of(), 0, "The " + fate.label() + " waits: " + Messages.text(why, values), null);
     }
 
-    private String none(SurvivingStream fate, @Nullable Placement from, List<ServerName> silent) {
+    private String none(StreamAssessment fate, @Nullable Placement from, List<ServerName> silent) {
         if (!silent.isEmpty()) {
-            return Quote.text("""
+            return Messages.text("""
                     %s [has|have] its tags, but [is|are] silent too, and could be given a replica: the meta leader still counts a
                     server that was killed as alive for 150 s and more. Start [it|them], or try again in four minutes.""", silent);
         }
         if (from == null || from.fallbacks().isEmpty()) {
-            return Quote.text("""
+            return Messages.text("""
                     No other server has %s, and its placement has no fallbacks. Give it `fallbacks` in the topology, or start its
                     servers.""", fate.tags());
         }
-        return Quote.text("""
+        return Messages.text("""
                 No server of the fallbacks %s can be lent its tags, and none of them can hold all of it without fewer sites or
                 a unique tag used twice. The stream is safest where it is until its servers are back.""", from.fallbacks());
     }
 
     /** Spare servers for all missing replicas, if there are enough, in no fewer sites. */
     private List<ServerName> lenders(
-            SurvivingStream fate, Placement from, List<ServerName> live, List<ServerName> dead, int before) {
+            StreamAssessment fate, Placement from, List<ServerName> live, List<ServerName> dead, int before) {
         var found = new ArrayList<ServerName>();
         while (found.size() < dead.size()) {
             boolean last = found.size() == dead.size() - 1;
@@ -187,7 +188,7 @@ record FallbackChoice(Facts facts, PlacementSearch homes, Lending lending, Sprea
     }
 
     /** The first fallback that has enough servers for all of it, whichever of them the meta leader chooses. */
-    private Optional<Placement> next(SurvivingStream fate, Placement from, int before) {
+    private Optional<Placement> next(StreamAssessment fate, Placement from, int before) {
         return homes.fallbacks(from).stream()
                 .filter(p -> !p.tags().isEmpty() && !Tag.same(p.tags(), fate.tags()))
                 .filter(p -> homes.fits(p.tags(), fate.replicas()) && !homes.shunned(p.tags()))
@@ -195,14 +196,14 @@ record FallbackChoice(Facts facts, PlacementSearch homes, Lending lending, Sprea
                 .findFirst();
     }
 
-    private int kept(SurvivingStream fate, Placement placement) {
+    private int kept(StreamAssessment fate, Placement placement) {
         List<ServerName> candidates = homes.candidates(placement.tags());
         return Math.toIntExact(live(fate).stream().filter(candidates::contains).count());
     }
 
     /** A server that is lent tags for one stream can be given another stream too, so it must fit all of them. */
     private Falling heldAgainstAllThatIsLent(Falling falling) {
-        SurvivingStream fate = falling.fate();
+        StreamAssessment fate = falling.fate();
         List<ServerName> live = live(fate);
         List<ServerName> all = lending.candidates(fate.tags(), live, falling.dead());
         return falling.dead().isEmpty()

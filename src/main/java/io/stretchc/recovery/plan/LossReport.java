@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan;
 import io.stretchc.cluster.snapshot.StreamState.Copy;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamUpdateRules;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.steps.StreamId;
@@ -19,16 +19,16 @@ final class LossReport {
      *
      * @param bridged whether the site comes back with its data
      */
-    static LossEntry entry(SurvivingStream f, boolean bridged) {
+    static LossEntry entry(StreamAssessment f, boolean bridged) {
         return entry(f, f.fate(), f.holders(), why(f, bridged));
     }
 
     /** The same with another fate, and only some of the copies that are left. */
-    static LossEntry entry(SurvivingStream f, LossEntry.Fate fate, List<ServerName> holders, String why) {
+    static LossEntry entry(StreamAssessment f, LossEntry.Fate fate, List<ServerName> holders, String why) {
         return new LossEntry(f.account(), f.name(), fate, holders, f.messages(), f.lastSequence(), why, null);
     }
 
-    private static String why(SurvivingStream f, boolean bridged) {
+    private static String why(StreamAssessment f, boolean bridged) {
         return switch (f.fate()) {
             case MAJORITY_ALIVE ->
                 "A majority is alive: " + (bridged ? "the stream accepts writes, and " : "")
@@ -39,9 +39,9 @@ final class LossReport {
                         ? "The stream accepts no writes until the site is back; what the site acknowledged comes back with its data."
                         : (one
                                         ? "The only copy left, on "
-                                                + Quote.of(f.holders().get(0)) + ", goes"
+                                                + Messages.of(f.holders().get(0)) + ", goes"
                                         : "The survivors hold it")
-                                + " up to sequence " + f.lastSequence() + " (" + Quote.count(f.messages(), "message")
+                                + " up to sequence " + f.lastSequence() + " (" + Messages.count(f.messages(), "message")
                                 + "); what the lost majority acknowledged after that"
                                 + (one ? " is lost." : " without them is lost.");
             }
@@ -54,7 +54,7 @@ final class LossReport {
     }
 
     /** The entry for a stream that the plan may leave in fewer sites, or with fewer replicas in as many sites. */
-    static LossEntry weaker(SurvivingStream f, int replicas, int sitesBefore, int sitesAfter) {
+    static LossEntry weaker(StreamAssessment f, int replicas, int sitesBefore, int sitesAfter) {
         boolean sites = sitesAfter < sitesBefore;
         String then = replicas == 1
                 ? "it has one replica, and is lost with that server."
@@ -72,19 +72,19 @@ final class LossReport {
     }
 
     /** The entry for a stream of which these changes delete messages. */
-    static LossEntry deletion(SurvivingStream f, List<SettingChange> changes, long messages, long bytes) {
+    static LossEntry deletion(StreamAssessment f, List<SettingChange> changes, long messages, long bytes) {
         List<OptionalLong> counts = changes.stream()
                 .map(change -> StreamUpdateRules.deletedMessages(change, messages, bytes))
                 .toList();
         long deleted =
                 counts.stream().mapToLong(count -> count.orElse(messages)).max().orElse(0);
         boolean upperBound = counts.stream().anyMatch(OptionalLong::isEmpty);
-        String why = Quote.text(
+        String why = Messages.text(
                 """
                 Changing %s deletes %s of the %s stored now%s. Messages that arrive before `apply` may be deleted too.""",
                 changes.stream().map(SettingChange::name).toList(),
                 upperBound ? "up to " + deleted : String.valueOf(deleted),
-                Quote.count(messages, "message"),
+                Messages.count(messages, "message"),
                 upperBound ? " (an upper bound: only the server knows which of them are affected)" : "");
         return new LossEntry(
                 f.account(),
@@ -99,7 +99,7 @@ final class LossReport {
     }
 
     /** The entry for a stream without a leader whose members lack messages of this copy. */
-    static LossEntry stray(SurvivingStream f, Copy copy) {
+    static LossEntry stray(StreamAssessment f, Copy copy) {
         return new LossEntry(
                 f.account(),
                 f.name(),
@@ -107,7 +107,7 @@ final class LossReport {
                 List.of(copy.server()),
                 copy.messages(),
                 copy.lastSequence(),
-                "It has no leader, and only " + Quote.of(copy.server())
+                "It has no leader, and only " + Messages.of(copy.server())
                         + ", which is leaving it, has all its messages. Copy the store of that server before you approve this plan.",
                 null);
     }

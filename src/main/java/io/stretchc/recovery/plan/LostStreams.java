@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan;
 
 import io.stretchc.compiler.compile.StreamHome;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
@@ -20,12 +20,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The streams that the loss of a site affects, and what becomes of each of them; nothing is done about the others. */
-abstract class LostStreams extends WithoutSite {
+abstract class LostStreams extends QuorumRecoveryPlanner {
     final Order order;
     /** Streams that move to a placement that survivors fill, with its tags. */
-    final Map<SurvivingStream, List<String>> moves = new LinkedHashMap<>();
+    final Map<StreamAssessment, List<String>> moves = new LinkedHashMap<>();
     /** Streams that stay where they are, and get their missing replicas there. */
-    final List<SurvivingStream> refills = new ArrayList<>();
+    final List<StreamAssessment> refills = new ArrayList<>();
 
     final List<Scale> scales = new ArrayList<>();
     final List<Anew> anew = new ArrayList<>();
@@ -47,7 +47,7 @@ abstract class LostStreams extends WithoutSite {
      * takes the others off
      * @param most the number of servers left that can hold it
      */
-    record Scale(SurvivingStream stream, int held, int most) {}
+    record Scale(StreamAssessment stream, int held, int most) {}
 
     /**
      * A stream has no copy left, and is created anew or restored.
@@ -62,7 +62,7 @@ abstract class LostStreams extends WithoutSite {
             @Nullable Backup backup,
             boolean byRemovals) {}
 
-    LostStreams(Facts facts, Scenario scenario) {
+    LostStreams(PlanningContext facts, Scenario scenario) {
         super(facts, scenario, facts.reopened());
         order = choice.uses(Technique.STAND_INS)
                 ? Order.STAND_INS
@@ -94,7 +94,7 @@ abstract class LostStreams extends WithoutSite {
     }
 
     /** Some copies are left, but too few to elect a leader. */
-    private void minority(SurvivingStream fate) {
+    private void minority(StreamAssessment fate) {
         losses.add(LossReport.entry(fate, false));
         List<ServerName> away = order == Order.REMOVALS_FIRST ? facts.silentElsewhere(fate.members()) : List.of();
         if (!away.isEmpty()) {
@@ -120,14 +120,14 @@ abstract class LostStreams extends WithoutSite {
         }
     }
 
-    private static String left(SurvivingStream fate) {
+    private static String left(StreamAssessment fate) {
         return "The " + fate.label() + " has " + fate.holders().size() + " of " + fate.group() + " copies left,";
     }
 
     /**
      * Scales a stream for which too few servers are left to those that hold it. That gives up its other members, so it is only for members of the site. A member that came back empty could stay in the place of one that holds it.
      */
-    private boolean scaled(SurvivingStream fate) {
+    private boolean scaled(StreamAssessment fate) {
         if (!facts.silentElsewhere(fate.members()).isEmpty() || fate.empty(facts)) {
             return false;
         }
@@ -144,13 +144,13 @@ abstract class LostStreams extends WithoutSite {
                             + " --replicas=" + replicas + "`.";
             warn("""
                     The %s is scaled from %s to %s, since no placement has more servers without the site.
-                    %s""", fate.label(), replicas, Quote.count(most, "replica"), next);
+                    %s""", fate.label(), replicas, Messages.count(most, "replica"), next);
         }
         return true;
     }
 
     /** A majority is alive, or its only copy. */
-    private void led(SurvivingStream fate) {
+    private void led(StreamAssessment fate) {
         losses.add(LossReport.entry(fate, false));
         if (order == Order.STAND_INS || (fate.fate() == LossEntry.Fate.SINGLE_ALIVE && !fate.bound(facts))) {
             return;
@@ -170,15 +170,15 @@ abstract class LostStreams extends WithoutSite {
         }
     }
 
-    private boolean fits(SurvivingStream fate) {
+    private boolean fits(StreamAssessment fate) {
         return homes.fits(fate.tags(), fate.replicas());
     }
 
-    private Optional<List<String>> refuge(SurvivingStream fate) {
+    private Optional<List<String>> refuge(StreamAssessment fate) {
         return homes.refuge(homes.placement(fate.stream()).orElse(null), fate.replicas());
     }
 
-    private void gone(SurvivingStream fate) {
+    private void gone(StreamAssessment fate) {
         Placement placement = homes.placement(fate.stream()).orElse(null);
         // where no server that answers has its configuration, the declared tags count
         List<String> tags = fate.stream().config().replicas() > 0 ? fate.tags() : tags(placement);
@@ -253,7 +253,7 @@ abstract class LostStreams extends WithoutSite {
                                 loss.why()
                                         + " When the lost servers are removed, it comes back EMPTY on other servers and accepts writes, without any warning.")
                         : loss);
-        String label = "stream " + Quote.of(loss.stream()) + " of " + Quote.of(loss.account());
+        String label = "stream " + Messages.of(loss.stream()) + " of " + Messages.of(loss.account());
         if (order == Order.MOVES_FIRST && !stream.holders().isEmpty() && stream.refills()) {
             refuse(Reason.SURVIVORS_MISSING, """
                     No server that answers has a copy of the %s, and %s [has|have] one. Removing the lost servers

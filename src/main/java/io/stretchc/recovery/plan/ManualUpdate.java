@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan;
 
 import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -38,7 +38,7 @@ record ManualUpdate(List<String> options, String remark) {
         if (entries.size() < metadata.size()) {
             return new ManualUpdate(
                     plain.options,
-                    "; for a later failback, also add the metadata " + Quote.all(entries)
+                    "; for a later failback, also add the metadata " + Messages.all(entries)
                             + " with `nats stream edit --interactive`, as `apply` does");
         }
         List<String> options =

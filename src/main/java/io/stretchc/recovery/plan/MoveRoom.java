@@ -17,7 +17,7 @@ final class MoveRoom {
     private final PlacementSearch homes;
     private final StoreRoom room;
 
-    MoveRoom(Facts facts, PlacementSearch homes) {
+    MoveRoom(PlanningContext facts, PlacementSearch homes) {
         this.homes = homes;
         room = new StoreRoom(facts.cluster().all().toList());
         for (ServerState server : facts.answering.values()) {
@@ -30,7 +30,7 @@ final class MoveRoom {
     }
 
     /** Moves a stream to servers with these tags; empty if they have room for it. */
-    Stream<Refusal> move(SurvivingStream fate, List<String> tags) {
+    Stream<Refusal> move(StreamAssessment fate, List<String> tags) {
         List<Shortage> lacking = room.take(homes.candidates(tags), fate.replicas(), fate.room(), fate.holders());
         if (lacking.isEmpty()) {
             return Stream.empty();
@@ -39,7 +39,7 @@ final class MoveRoom {
         long needed = lacking.stream().mapToLong(Shortage::needed).max().orElse(0);
         long more =
                 lacking.stream().mapToLong(l -> l.needed() - l.limit()).max().orElse(0);
-        return Possible.refuse(
+        return PlanPreconditions.refuse(
                 true, Reason.NO_ROOM, """
                 The %s is to move to %s and needs %s bytes there, but %s [has|have] no room: %s bytes would be needed in all, %s more
                 than `max_file_store` allows.

@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import java.util.ArrayList;
@@ -31,8 +31,8 @@ public record ObservedConfiguration(
         public static ReportedChange of(SettingChange change) {
             return new ReportedChange(
                     change.name(),
-                    Quote.sentence(change.written(change.before())),
-                    Quote.sentence(change.written(change.after())));
+                    Messages.sentence(change.written(change.before())),
+                    Messages.sentence(change.written(change.after())));
         }
     }
 
@@ -45,7 +45,7 @@ public record ObservedConfiguration(
                         .add(configuration.server())));
         var text = new StringBuilder();
         servers.forEach((change, names) -> text.append(' ')
-                .append(Quote.text(
+                .append(Messages.text(
                         "`%s`: %s → %s on %s.",
                         change.setting(), shown(change.before()), shown(change.after()), names)));
         return text.toString();
@@ -53,7 +53,7 @@ public record ObservedConfiguration(
 
     /** A value in a sentence. */
     public static String shown(String value) {
-        return value.isEmpty() ? "(not set)" : Quote.of(value);
+        return value.isEmpty() ? "(not set)" : Messages.of(value);
     }
 
     public static ObservedConfiguration of(ServerState server, List<SettingChange> changes) {

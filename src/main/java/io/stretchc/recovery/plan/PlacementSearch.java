@@ -5,7 +5,7 @@ import io.stretchc.cluster.status.Declared;
 import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Finds a placement for a stream: the fallbacks of its placement in their order, then the tags of each surviving site, then the other declared placements. A placement counts only if servers that answer fill it, with distinct unique tags, and if no silent server has its tags: for 150 s and more (every version), the meta leader would still give a replica to a server that was killed.
  */
 final class PlacementSearch {
-    private final Facts facts;
+    private final PlanningContext facts;
     private final SortedMap<ServerName, List<String>> pool;
     private final List<Placement> placements;
     private final Map<List<String>, List<ServerName>> candidates = new HashMap<>();
@@ -36,12 +36,12 @@ final class PlacementSearch {
     private final Map<List<Object>, Optional<List<String>>> refuges = new HashMap<>();
 
     /** Searches in a cluster that goes on with the servers that answer outside the site. */
-    PlacementSearch(Facts facts) {
+    PlacementSearch(PlanningContext facts) {
         this(facts, facts.hosts());
     }
 
     /** Searches in a cluster of these servers, with their tags. */
-    PlacementSearch(Facts facts, SortedMap<ServerName, List<String>> pool) {
+    PlacementSearch(PlanningContext facts, SortedMap<ServerName, List<String>> pool) {
         this.facts = facts;
         this.pool = pool;
         placements = facts.topology.placements().stream()
@@ -53,7 +53,7 @@ final class PlacementSearch {
      * The tags of the placement to which a stream belongs: the declared ones, none for a declared stream that may be anywhere,
      * and for a stream that is not declared those from which a plan moved it. No value if that is not known.
      */
-    Optional<List<String>> home(SurvivingStream fate) {
+    Optional<List<String>> home(StreamAssessment fate) {
         return facts.wanted
                 .of(fate.stream())
                 .map(facts.topology::tags)
@@ -61,7 +61,7 @@ final class PlacementSearch {
     }
 
     /** The number of replicas that belongs to a stream: the declared one, or the one from which a plan scaled it if that has room. */
-    int replicas(SurvivingStream fate) {
+    int replicas(StreamAssessment fate) {
         return facts.wanted
                 .of(fate.stream())
                 .map(StreamSpec::replicas)
@@ -74,7 +74,7 @@ final class PlacementSearch {
      * The tags that spread a stream over the sites before it goes back to where it may be anywhere: a server leaves the
      * replicas of a stream where they are when its placement ends (2.10.27, 2.12.15, 2.15.3). Empty if it does not go there.
      */
-    Optional<List<String>> before(SurvivingStream fate, List<String> home) {
+    Optional<List<String>> before(StreamAssessment fate, List<String> home) {
         return home.isEmpty()
                 ? facts.wanted
                         .spreading(fate.replicas())
@@ -199,13 +199,13 @@ final class PlacementSearch {
      * Says what to do about streams that are not declared and that a recovery may have moved, since neither it nor nats-server
      * records the placement that they had. Empty if there are none among these.
      */
-    Optional<String> homeless(Collection<SurvivingStream> all) {
-        List<SurvivingStream> streams =
+    Optional<String> homeless(Collection<StreamAssessment> all) {
+        List<StreamAssessment> streams =
                 all.stream().filter(f -> home(f).isEmpty() && refuges(f.tags())).toList();
         if (streams.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Quote.text("""
+        return Optional.of(Messages.text("""
                 The topology does not declare %s, and a recovery, an evacuation or a fallback may have moved [it. Its|them.
                 Their] former placement is not recorded, so it stays as it is. To place a stream, declare it and use `stretchc
                 plan home`, or use %s.""", names(streams), spread(streams)));
@@ -216,8 +216,8 @@ final class PlacementSearch {
      *
      * @param back the command that brings declared streams back
      */
-    Optional<String> oneWay(Collection<SurvivingStream> moved, String back) {
-        List<SurvivingStream> streams = StreamHome.noted(false, facts.version)
+    Optional<String> oneWay(Collection<StreamAssessment> moved, String back) {
+        List<StreamAssessment> streams = StreamHome.noted(false, facts.version)
                 ? List.of()
                 : moved.stream().filter(f -> !facts.places(f)).toList();
         List<String> edits = streams.stream()
@@ -225,23 +225,23 @@ final class PlacementSearch {
                 .toList();
         return streams.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Quote.text("""
+                : Optional.of(Messages.text("""
                 `stretchc %s` leaves %s where this plan moves [it|them], since the topology does not declare [it|them].
                 Afterwards, give [it its|them their] former placement again: %s.""", back, names(streams), String.join(", ", edits)));
     }
 
-    private static List<String> names(List<SurvivingStream> streams) {
-        return streams.stream().map(SurvivingStream::name).toList();
+    private static List<String> names(List<StreamAssessment> streams) {
+        return streams.stream().map(StreamAssessment::name).toList();
     }
 
     /** The command that places streams, best over the sites. */
-    private String spread(List<SurvivingStream> streams) {
+    private String spread(List<StreamAssessment> streams) {
         int replicas =
-                streams.stream().mapToInt(SurvivingStream::replicas).max().orElse(0);
+                streams.stream().mapToInt(StreamAssessment::replicas).max().orElse(0);
         return edit(streams, Declared.options(facts.wanted.spreading(replicas).orElse(List.of("TAG"))));
     }
 
-    private static String edit(List<SurvivingStream> streams, String options) {
+    private static String edit(List<StreamAssessment> streams, String options) {
         String name = streams.size() == 1 ? ShellWord.of(streams.get(0).name()) : "NAME";
         return "`nats stream edit " + name + " " + options + "`";
     }

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.Generations;
+import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.compiler.check.DerivedStandbys;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.SiteName;
@@ -36,7 +36,7 @@ public record PlanInput(
         List<String> unused) {
     /** The same input for the topology as it runs: replacements stand for the servers that they replaced. */
     PlanInput asItRuns() {
-        return with(Generations.of(topology, snapshot).topology());
+        return with(ReplacementResolver.of(topology, snapshot).topology());
     }
 
     private PlanInput with(ResolvedTopology other) {
@@ -51,7 +51,7 @@ public record PlanInput(
         List<ServerModel> standbys = snapshot.release()
                 .map(version -> new DerivedStandbys(topology, version).forLossOf(together))
                 .orElse(List.of());
-        return with(LostTogether.withUndeclared(topology.withStandbys(standbys), together));
+        return with(FailureScope.withUndeclared(topology.withStandbys(standbys), together));
     }
 
     /**

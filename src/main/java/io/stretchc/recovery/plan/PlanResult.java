@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan;
 import java.util.List;
 
 /** The result of planning. */
-public sealed interface PlanResult extends Due {
+public sealed interface PlanResult extends Recommendation {
     /** A plan with steps. */
     record Planned(Plan plan) implements PlanResult {}
 

@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -27,7 +27,7 @@ record QuorumChoice(
         Strategy strategy,
         List<ServerModel> starts,
         @Nullable Refusal refusal) {
-    static QuorumChoice of(Facts facts) {
+    static QuorumChoice of(PlanningContext facts) {
         int alive = facts.votes(facts.aliveMembers());
         int size = facts.snapshot.meta().size();
         if (facts.leader() != null) {
@@ -58,7 +58,7 @@ record QuorumChoice(
             List<ServerModel> starts,
             @FormatString String reason,
             @Nullable Object... values) {
-        return new QuorumChoice(new Strategy(technique, Quote.text(reason, values)), starts, null);
+        return new QuorumChoice(new Strategy(technique, Messages.text(reason, values)), starts, null);
     }
 
     @FormatMethod
@@ -68,14 +68,14 @@ record QuorumChoice(
 
     /** The line by which a topology declares the stand-in of a server. */
     static String declared(ServerName server) {
-        return "`- { for: " + Quote.plain(server.text()) + ", ports: { client: PORT, cluster: PORT } }`";
+        return "`- { for: " + Messages.plain(server.text()) + ", ports: { client: PORT, cluster: PORT } }`";
     }
 
     boolean uses(Technique technique) {
         return strategy.technique() == technique;
     }
 
-    private record Chooser(Facts facts, ServerVersion version, int size, int alive) {
+    private record Chooser(PlanningContext facts, ServerVersion version, int size, int alive) {
         QuorumChoice choose() {
             Technique asked = facts.input.technique();
             String best = Technique.bestOn(version).title();

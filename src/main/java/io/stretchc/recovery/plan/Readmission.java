@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The servers that are to be members again, and the follower that can be restarted for that. */
 final class Readmission {
-    private final Facts facts;
+    private final PlanningContext facts;
     final List<ServerName> servers;
     final boolean keepStores;
     final ReturningServers coming;
@@ -29,7 +29,7 @@ final class Readmission {
      *
      * @param withGuests whether the reserves that stood in for them are removed
      */
-    Readmission(Facts facts, List<ServerName> servers, boolean keepStores, boolean withGuests) {
+    Readmission(PlanningContext facts, List<ServerName> servers, boolean keepStores, boolean withGuests) {
         this.facts = facts;
         this.servers = servers.stream().distinct().sorted().toList();
         this.keepStores = keepStores;

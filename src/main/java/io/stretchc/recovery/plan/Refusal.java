@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +17,13 @@ public record Refusal(Reason reason, String sentence, String wayOut) {
     private static final Pattern COMMAND = Pattern.compile("`(stretchc (?:plan|status)(?: [^`]*)?)`");
 
     /**
-     * A reason with values as in {@link Quote#text}.
+     * A reason with values as in {@link Messages#text}.
      *
      * @param text the fact, and below an empty line what to do about it
      */
     @FormatMethod
     public static Refusal of(Reason reason, @FormatString String text, @Nullable Object... values) {
-        String[] parts = Quote.text(text, values).split("\n\n", 2);
+        String[] parts = Messages.text(text, values).split("\n\n", 2);
         return new Refusal(reason, parts[0], parts.length == 1 ? "" : parts[1]);
     }
 

@@ -34,7 +34,7 @@ record ReturningServers(
             new ReturningServers(List.of(), List.of(), List.of(), new TreeSet<>(), List.of());
 
     /** Chooses new names: a removed name is not admitted again, so each server takes the next name that was never a member. */
-    static ReturningServers replaced(Facts facts) {
+    static ReturningServers replaced(PlanningContext facts) {
         var starts = new ArrayList<ServerModel>();
         var unmade = new ArrayList<ServerName>();
         var former = new TreeSet<ServerName>();
@@ -54,14 +54,14 @@ record ReturningServers(
     }
 
     /** Takes the servers under their own names, with their data. */
-    static ReturningServers originals(Facts facts) {
+    static ReturningServers originals(PlanningContext facts) {
         List<ServerModel> starts = facts.serversOfSite().stream()
                 .flatMap(n -> facts.model(n).stream())
                 .toList();
         return new ReturningServers(starts, List.of(), List.of(), facts.standIns(), facts.runningGuests());
     }
 
-    private static List<ServerSpec> specs(Facts facts) {
+    private static List<ServerSpec> specs(PlanningContext facts) {
         List<ServerName> voters = facts.serversOfSite();
         return facts.topology.sites().stream()
                 .filter(s -> s.name().equals(facts.site()))
@@ -71,7 +71,8 @@ record ReturningServers(
     }
 
     /** The replacement that runs already, else the first in reserve; the server that the topology calls current only if that is a new name. */
-    private static @Nullable ServerModel replacement(Facts facts, ServerSpec spec, SortedSet<ServerName> standIns) {
+    private static @Nullable ServerModel replacement(
+            PlanningContext facts, ServerSpec spec, SortedSet<ServerName> standIns) {
         List<ServerModel> named = facts.cluster()
                 .all()
                 .filter(m -> m.role() == Role.SERVER || m.role() == Role.REPLACEMENT)
@@ -98,7 +99,7 @@ record ReturningServers(
     }
 
     /** Returns whether the site was never given up, and all its servers answer. */
-    boolean neverGone(Facts facts) {
+    boolean neverGone(PlanningContext facts) {
         List<ServerName> own = facts.serversOfSite();
         return facts.leader() != null
                 && standIns.isEmpty()
@@ -111,7 +112,7 @@ record ReturningServers(
     }
 
     /** Servers that can hold streams when all is done, with their tags. */
-    SortedMap<ServerName, List<String>> natives(Facts facts) {
+    SortedMap<ServerName, List<String>> natives(PlanningContext facts) {
         var natives = new TreeMap<ServerName, List<String>>();
         facts.answering.forEach((name, state) -> {
             boolean member = !facts.membersKnown || facts.members.contains(name);
@@ -124,7 +125,7 @@ record ReturningServers(
     }
 
     /** Former names that are members although nobody answers under them, as after a stand-in was stopped. Other stand-ins show that the site was given up. */
-    List<ServerName> vacant(Facts facts) {
+    List<ServerName> vacant(PlanningContext facts) {
         return standIns.isEmpty()
                 ? List.of()
                 : facts.silent(facts.membersOfSite()).stream()

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Restarts servers one at a time: site by site, those of preferred sites later, and the meta leader last. */
 final class RollingRestart {
-    private final Facts facts;
-    private final Steps steps;
+    private final PlanningContext facts;
+    private final PlanBuilder steps;
     private final List<ServerName> members;
     private @Nullable ServerName leader;
 
@@ -19,7 +19,7 @@ final class RollingRestart {
      *
      * @param members all members that are to answer while one of them restarts
      */
-    RollingRestart(Facts facts, Steps steps, Collection<ServerName> members) {
+    RollingRestart(PlanningContext facts, PlanBuilder steps, Collection<ServerName> members) {
         this.facts = facts;
         this.steps = steps;
         this.members = List.copyOf(members);

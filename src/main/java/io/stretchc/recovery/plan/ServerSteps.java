@@ -10,7 +10,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
@@ -86,7 +86,7 @@ abstract class ServerSteps {
     private static final Duration RESCUE = Duration.ofMinutes(6);
     private static final Duration PERSON = Duration.ofMinutes(10);
 
-    final Facts facts;
+    final PlanningContext facts;
     final CliCommands hand;
     private final List<Step> steps = new ArrayList<>();
     private final Set<String> ids = new HashSet<>();
@@ -98,7 +98,7 @@ abstract class ServerSteps {
     /** The servers that can hold streams after the steps so far, with their tags. */
     final SortedMap<ServerName, List<String>> tags;
 
-    ServerSteps(Facts facts) {
+    ServerSteps(PlanningContext facts) {
         this.facts = facts;
         hand = new CliCommands(facts.cluster(), facts.version);
         tags = facts.hosts();
@@ -173,7 +173,8 @@ abstract class ServerSteps {
                 .after(model.votes() ? new Answering(name) : new Running(name))
                 .after(new MetaCurrent(current ? name : List.of()))
                 .risk(risk, risk == Risk.IRREVERSIBLE ? null : undo)
-                .by(Quote.text("""
+                .by(Messages.text(
+                        """
                         in %s, as %s: %sstart `nats-server -c %s`, where OUT is the output directory of `stretchc compile` or
                         `stretchc arbiter`; its store is %s%s""", model.home(), server, hand.secrets(), hand.file(model), model.storeDir(), store));
     }
@@ -234,10 +235,10 @@ abstract class ServerSteps {
                 .before(spared(server, others))
                 .after(new RunsRelease(server, action.to()))
                 .after(back(server))
-                .risk(Risk.DISRUPTIVE, Quote.text("""
+                .risk(Risk.DISRUPTIVE, Messages.text("""
                         start nats-server %s again, with the same store and the former configuration, before anybody uses
                         what only %s has""", action.from(), action.to()))
-                .by(Quote.text("""
+                .by(Messages.text("""
                         %s: stop nats-server in lame duck mode (`nats-server --signal ldm`), and when it has ended, start nats-server
                         %s with the same configuration and store%s""", CliCommands.host(model), action.to(), flag));
     }
@@ -264,7 +265,7 @@ abstract class ServerSteps {
                                 : new Reconfigured(server, Objects.requireNonNullElse(now.configured(), "")))
                 .after(away ? back(server) : List.of())
                 .risk(away ? Risk.DISRUPTIVE : Risk.SAFE, "give it the former configuration again")
-                .by(Quote.text("""
+                .by(Messages.text("""
                         %s: put %s, where OUT is the output directory of `stretchc compile`, in the place of its configuration%s, and
                         the files that it includes where it names them; check it with `nats-server -t -c FILE`; then %s""", CliCommands.host(model), hand.file(model), line, then));
     }
@@ -336,7 +337,7 @@ abstract class ServerSteps {
         closed.add(Tag.NO_STREAMS);
         String where = "on the host of " + server + ": in its configuration,";
         retag("close-", server, closed, "take the tag away again", where)
-                .because("With the tag " + Quote.of(Tag.NO_STREAMS)
+                .because("With the tag " + Messages.of(Tag.NO_STREAMS)
                         + ", a server is given no replica any more. Those that it has stay.");
     }
 

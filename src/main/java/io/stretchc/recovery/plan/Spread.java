@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Counts over how many sites the replicas of a stream are spread. */
-record Spread(Facts facts) {
+record Spread(PlanningContext facts) {
     int sites(Collection<ServerName> servers) {
         return counts(servers).size();
     }
@@ -51,7 +51,7 @@ record Spread(Facts facts) {
      *
      * @param end the servers that can hold streams in the end
      */
-    Optional<LossEntry> fewer(SurvivingStream fate, Steps steps, PlacementSearch end) {
+    Optional<LossEntry> fewer(StreamAssessment fate, PlanBuilder steps, PlacementSearch end) {
         List<String> tags = steps.placement(fate);
         int replicas = steps.replicas(fate);
         List<ServerName> members =

@@ -6,7 +6,7 @@ import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.compile.StreamUpdateRules;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.ShellWord;
@@ -22,15 +22,15 @@ import java.util.stream.Stream;
 
 /** Plans the step that gives one existing stream its declared settings, or finds why no update can. */
 final class StreamEditPlanner {
-    private final Facts facts;
-    private final SurvivingStream stream;
+    private final PlanningContext facts;
+    private final StreamAssessment stream;
     private final StreamSpec spec;
     private final String config;
     private final List<StreamSettingChange> changes;
     private final List<SettingChange> details;
 
     /** @param dropped the settings that only the previous topology declared */
-    StreamEditPlanner(Facts facts, SurvivingStream stream, StreamSpec spec, List<String> dropped) {
+    StreamEditPlanner(PlanningContext facts, StreamAssessment stream, StreamSpec spec, List<String> dropped) {
         this.facts = facts;
         this.stream = stream;
         this.spec = spec;
@@ -93,12 +93,12 @@ final class StreamEditPlanner {
                 .in(facts.snapshot)
                 .filter(origin -> new StreamSettings(origin.config().json()).has("allow_direct")
                         != spec.config().mirrorDirect())
-                .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Quote.of(origin.name())
+                .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Messages.of(origin.name())
                         + ", which has to be changed first, with `--target`");
     }
 
     /** Adds the step, if anything changes, with its entry in the loss report and its warnings. */
-    void addTo(Steps steps, Collection<LossEntry> losses, Collection<String> warnings) {
+    void addTo(PlanBuilder steps, Collection<LossEntry> losses, Collection<String> warnings) {
         if (changes.isEmpty()) {
             return;
         }
@@ -113,7 +113,7 @@ final class StreamEditPlanner {
             LossEntry loss = LossReport.deletion(stream, deleting, messages, bytes);
             losses.add(loss);
             reason.append(' ').append(loss.why());
-            warnings.add(Quote.text(
+            warnings.add(Messages.text(
                     "Messages of the %s that its new settings do not keep are deleted at once.", stream.label()));
         }
         List<SettingChange> permanent =
@@ -132,7 +132,7 @@ final class StreamEditPlanner {
 
     private String whyPermanent(SettingChange change) {
         if (!StreamUpdateRules.promotesMirror(change)) {
-            return "nats-server never switches " + Quote.of(change.name()) + " off again.";
+            return "nats-server never switches " + Messages.of(change.name()) + " off again.";
         }
         String promotion =
                 "The mirror becomes an ordinary stream, which takes no more messages from its origin. It cannot"
@@ -142,7 +142,7 @@ final class StreamEditPlanner {
                 .sum();
         return lag == 0
                 ? promotion
-                : promotion + " It lacks " + Quote.count(lag, "message")
+                : promotion + " It lacks " + Messages.count(lag, "message")
                         + " of its origin now: while the origin is alive, let it copy them first.";
     }
 
@@ -151,7 +151,7 @@ final class StreamEditPlanner {
         var warnings = new ArrayList<String>();
         List<String> uncovered = uncoveredSubjects();
         if (!uncovered.isEmpty()) {
-            warnings.add(Quote.text("""
+            warnings.add(Messages.text("""
                     The %s no longer takes all messages of %s: those that no other stream takes are not stored, and their
                     publishers get an error.""", stream.label(), uncovered));
         }
@@ -162,7 +162,7 @@ final class StreamEditPlanner {
                 .map(StreamSettingChange::setting)
                 .toList();
         if (!changedSources.isEmpty()) {
-            warnings.add(Quote.text("""
+            warnings.add(Messages.text("""
                     The %s may store messages a second time: after the change of %s, nats-server can copy from the start
                     of the origin again.""", stream.label(), changedSources));
         }

@@ -19,7 +19,7 @@ import java.util.Optional;
  * being. One with a single replica gets others, too, and then keeps that of its new leader: removing its peer could remove its
  * only copy (2.15.1: the stream moves without its data).
  */
-record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
+record StreamMoves(PlanningContext facts, PlanBuilder steps, PlacementSearch homes) {
     private static final int SAFE = 3;
     private static final String WHOLE = "The stream must be whole before anything else changes it.";
 
@@ -33,7 +33,7 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
     record Goal(List<String> tags, int replicas, List<ServerName> off, String why) {}
 
     /** Brings a stream to its goal. It never moves and is scaled at once: nats-server refuses that up to 2.14 (10123). */
-    void bring(SurvivingStream fate, Goal goal) {
+    void bring(StreamAssessment fate, Goal goal) {
         boolean moves = !Tag.same(fate.tags(), goal.tags());
         List<ServerName> staying = Lists.without(homes.among(fate.holders()), goal.off());
         if (!moves) {
@@ -56,14 +56,14 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
         }
     }
 
-    private void grow(SurvivingStream fate, int replicas) {
+    private void grow(StreamAssessment fate, int replicas) {
         if (replicas > steps.replicas(fate)) {
             scale(fate, replicas, "There are enough servers for all its replicas.");
         }
     }
 
     /** Moves a stream to servers with these tags. */
-    void move(SurvivingStream fate, List<String> tags, String why) {
+    void move(StreamAssessment fate, List<String> tags, String why) {
         List<ServerName> on = steps.placed(fate) ? homes.candidates(steps.placement(fate)) : fate.members();
         String values = steps.describeChange(
                 "placement.tags", String.join(", ", steps.configuredTags(fate)), String.join(", ", tags));
@@ -72,7 +72,7 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
     }
 
     /** Moves a stream to the placement to which it belongs. */
-    void home(SurvivingStream fate, List<String> tags, String why) {
+    void home(StreamAssessment fate, List<String> tags, String why) {
         if (!steps.placed(fate)) {
             homes.before(fate, tags)
                     .ifPresent(t -> move(
@@ -85,18 +85,18 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
     }
 
     /** Moves a stream away and back: an update to the same placement moves nothing (2.10.27: an unknown peer stayed). */
-    void detour(SurvivingStream fate, List<String> aside, String why) {
+    void detour(StreamAssessment fate, List<String> aside, String why) {
         move(fate, aside, why + " An update to the same placement moves nothing, so it moves away, and comes back.");
         move(fate, fate.tags(), "It goes back to its placement.");
     }
 
     /** Gives a stream another number of replicas. */
-    void scale(SurvivingStream fate, int replicas, String why) {
+    void scale(StreamAssessment fate, int replicas, String why) {
         scale(fate, replicas, List.of(), why);
     }
 
     /** The same, by which the stream leaves these servers. */
-    void scale(SurvivingStream fate, int replicas, List<ServerName> off, String why) {
+    void scale(StreamAssessment fate, int replicas, List<ServerName> off, String why) {
         boolean grows = steps.replicas(fate) == 1 && replicas > 1;
         String values =
                 steps.describeChange("replicas", String.valueOf(steps.replicas(fate)), String.valueOf(replicas));
@@ -110,7 +110,7 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
     }
 
     /** Makes a stream of one replica copy again: only another leader asks the origin, so it needs one for the time being. */
-    void copyAnew(SurvivingStream fate) {
+    void copyAnew(StreamAssessment fate) {
         int places = homes.candidates(fate.tags()).size();
         if (places > 1) {
             scale(fate, Math.min(SAFE, places), "It copies nothing, and only another leader makes it copy again.");
@@ -122,13 +122,13 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
     }
 
     /** Scales a stream with fewer members than replicas to its members, and back: the meta leader then adds the others. */
-    void refill(SurvivingStream fate, int members, String why) {
+    void refill(StreamAssessment fate, int members, String why) {
         scale(fate, members, why);
         scale(fate, fate.replicas(), "It gets its missing replicas.");
     }
 
     /** Lets other servers take the places of these members. */
-    void replace(SurvivingStream fate, List<ServerName> members, String undo, String why) {
+    void replace(StreamAssessment fate, List<ServerName> members, String undo, String why) {
         replace(fate, members.stream().map(Peer::of).toList(), List.of(), 0, undo, why);
     }
 
@@ -139,7 +139,7 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
      * @param by the servers of which one takes a place; empty if they are not known
      * @param stay the number of other members that are silent and stay for now
      */
-    void replace(SurvivingStream fate, List<Peer> members, List<ServerName> by, int stay, String undo, String why) {
+    void replace(StreamAssessment fate, List<Peer> members, List<ServerName> by, int stay, String undo, String why) {
         var gone = new ArrayList<ServerName>();
         int silent = stay + (int) members.stream().filter(this::silent).count();
         if (!members.isEmpty() && silent == 0 && fate.behind() && !steps.about(fate)) {
@@ -155,7 +155,7 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
                 before.add(new Answering(by));
             }
             if (!first && silent > 0) {
-                before.add(Steps.current(fate, silent));
+                before.add(PlanBuilder.current(fate, silent));
             }
             first = false;
             steps.remap(fate, member, before, undo).because(why);
@@ -175,7 +175,7 @@ record StreamMoves(Facts facts, Steps steps, PlacementSearch homes) {
     }
 
     /** Takes a stream off servers that answer. */
-    void leave(SurvivingStream fate, List<ServerName> off, String why) {
+    void leave(StreamAssessment fate, List<ServerName> off, String why) {
         List<ServerName> places = homes.candidates(fate.tags());
         List<ServerName> others = Lists.without(places, fate.holders());
         int replicas = steps.replicas(fate);

@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.release.KnownReleases;
@@ -13,15 +13,15 @@ final class UnknownVersions {
     private UnknownVersions() {}
 
     /** One for each such version that a server runs, and one for each that a step installs. */
-    static List<String> warnings(Facts facts, List<Step> steps) {
+    static List<String> warnings(PlanningContext facts, List<Step> steps) {
         var warnings = new ArrayList<String>();
         unknown(facts.snapshot.members().stream().map(server -> server.version()))
-                .forEach(running -> warnings.add(Quote.text("""
+                .forEach(running -> warnings.add(Messages.text("""
                         Servers run nats-server %s, which is unknown to this version of stretchc.%s Its elections, reloads
                         and stream moves may differ. Update stretchc, or rehearse this plan in a lab
                         first.""", running, assumption(running))));
         unknown(steps.stream().flatMap(step -> Stream.ofNullable(step.action().installs())))
-                .forEach(target -> warnings.add(Quote.text("""
+                .forEach(target -> warnings.add(Messages.text("""
                         This plan installs nats-server %s, which is unknown to this version of stretchc.%s It was not
                         checked that it exists, accepts the configurations, reads the stores, or can run beside %s. Update
                         stretchc, or read its release notes and rehearse the upgrade in a lab

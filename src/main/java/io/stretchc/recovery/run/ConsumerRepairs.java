@@ -6,7 +6,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.compiler.compile.JsonRedaction;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
@@ -85,7 +85,7 @@ final class ConsumerRepairs {
                 .filter(saved -> saved.stream().equals(stream))
                 .findFirst()
                 .map(saved -> new Call(
-                        "restore the configuration of the consumer " + Quote.of(saved.name()),
+                        "restore the configuration of the consumer " + Messages.of(saved.name()),
                         RETRY,
                         () -> finish(saved, seen)));
     }
@@ -106,8 +106,8 @@ final class ConsumerRepairs {
         List<String> redacted = JsonRedaction.removePlaceholders(original);
         Reply reply = restore(saved, original);
         return reply.good() && !redacted.isEmpty()
-                ? Reply.good("the consumer " + Quote.of(saved.name()) + " was created without " + Quote.all(redacted)
-                        + ": the journal has no values that look like secrets")
+                ? Reply.good("the consumer " + Messages.of(saved.name()) + " was created without "
+                        + Messages.all(redacted) + ": the journal has no values that look like secrets")
                 : reply;
     }
 
@@ -167,6 +167,6 @@ final class ConsumerRepairs {
     }
 
     private static String names(List<ConsumerState> consumers) {
-        return Quote.all(consumers.stream().map(ConsumerState::name).toList());
+        return Messages.all(consumers.stream().map(ConsumerState::name).toList());
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -51,7 +51,7 @@ public interface Driver {
         }
         return action.restart()
                 ? restart(new RestartServer(action.server(), Role.SERVER), answers)
-                : new Outcome.Acted("The new configuration of " + Quote.of(action.server()) + " is in place.");
+                : new Outcome.Acted("The new configuration of " + Messages.of(action.server()) + " is in place.");
     }
 
     /**

@@ -8,7 +8,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
@@ -52,7 +52,7 @@ public final class Engine {
     private static final Duration SLICE = Duration.ofMillis(5);
     private static final Duration TELL = Duration.ofSeconds(2);
     private final Setup setup;
-    private final Guard guard;
+    private final SplitBrainGuard guard;
     private final ApplySession run;
     private @Nullable ClusterSnapshot seen;
     private @Nullable ClusterSnapshot earlier;
@@ -100,7 +100,7 @@ public final class Engine {
      */
     public Engine(Setup setup, Progress progress, Executor threads) {
         this.setup = setup;
-        this.guard = new Guard(setup.plan(), setup.topology().backbone());
+        this.guard = new SplitBrainGuard(setup.plan(), setup.topology().backbone());
         this.run = new ApplySession(setup, progress, threads);
     }
 
@@ -151,7 +151,7 @@ public final class Engine {
         if (other.isPresent()) {
             throw ApplyFailure.refused("""
                     Another apply is working on this cluster now: %s. This run makes no further changes. When the other
-                    one has finished, run apply again.""", Quote.sentence(other.get()));
+                    one has finished, run apply again.""", Messages.sentence(other.get()));
         }
     }
 
@@ -172,7 +172,7 @@ public final class Engine {
             if (removed == null || !run.progress.done(step.id()) || comesBack(removed, step) || !removed.listed(now)) {
                 continue;
             }
-            String again = Quote.of(removed.name() == null ? removed.id() : removed.name())
+            String again = Messages.of(removed.name() == null ? removed.id() : removed.name())
                     + " was removed by this plan, but is a member of the meta group again.";
             if (!new MetaLed().holds(now)
                     && setup.plan().steps().stream().noneMatch(s -> s.action().is(LAPSES))) {
@@ -342,7 +342,7 @@ public final class Engine {
         if (other.isPresent()) {
             throw ApplyFailure.refused("""
                     %s, and another one is working on this cluster now: %s. This one does nothing
-                    more.""", suspended, Quote.sentence(other.get()));
+                    more.""", suspended, Messages.sentence(other.get()));
         }
         if (inactive.compareTo(OUTDATED) > 0) {
             throw ApplyFailure.stopped("""

@@ -3,7 +3,7 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamError;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.run.Call.Reply;
 import java.time.Duration;
 import java.util.List;
@@ -43,8 +43,8 @@ record JetStreamAnswers(Cluster cluster) {
         return account.equals(SYSTEM)
                 ? cluster.system()
                 : cluster.account(account)
-                        .orElseThrow(
-                                () -> QueryFault.login("There is no login to the account " + Quote.of(account) + "."));
+                        .orElseThrow(() ->
+                                QueryFault.login("There is no login to the account " + Messages.of(account) + "."));
     }
 
     static Optional<String> fault(ClusterQuery.Reply reply, Duration limit) {
@@ -75,6 +75,6 @@ record JetStreamAnswers(Cluster cluster) {
     }
 
     static String brief(String fault) {
-        return Quote.sentence(fault.length() > 300 ? fault.substring(0, 300) + "..." : fault);
+        return Messages.sentence(fault.length() > 300 ? fault.substring(0, 300) + "..." : fault);
     }
 }

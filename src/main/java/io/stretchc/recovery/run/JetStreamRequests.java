@@ -24,7 +24,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.compile.StreamRequest;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
@@ -186,7 +186,7 @@ record JetStreamRequests(
 
     @Override
     public Optional<Call> copyStores(CopyStores action) {
-        return Optional.of(new Call("copy the stores of " + Quote.all(action.copies()), NEVER, () -> {
+        return Optional.of(new Call("copy the stores of " + Messages.all(action.copies()), NEVER, () -> {
             var done = new ArrayList<String>();
             for (ServerName server : action.copies()) {
                 Reply reply = driven(driver.copy(server));
@@ -201,26 +201,26 @@ record JetStreamRequests(
 
     @Override
     public Optional<Call> startServer(StartServer action) {
-        return Optional.of(byDriver("start " + Quote.of(action.server()), () -> driver.start(action)));
+        return Optional.of(byDriver("start " + Messages.of(action.server()), () -> driver.start(action)));
     }
 
     @Override
     public Optional<Call> stopServer(StopServer action) {
-        return Optional.of(byDriver("stop " + Quote.of(action.server()), () -> driver.stop(action)));
+        return Optional.of(byDriver("stop " + Messages.of(action.server()), () -> driver.stop(action)));
     }
 
     @Override
     public Optional<Call> restartServer(RestartServer action) {
         Optional<ServerState> server = seen.server(action.server());
         String run = server.map(s -> ", which runs as " + s.now().id()).orElse("");
-        String what = "restart " + Quote.of(action.server()) + run;
+        String what = "restart " + Messages.of(action.server()) + run;
         return leaders().off(action.server(), byDriver(what, () -> driver.restart(action, server.isPresent())));
     }
 
     @Override
     public Optional<Call> upgradeServer(UpgradeServer action) {
         boolean answers = seen.server(action.server()).isPresent();
-        String what = "restart " + Quote.of(action.server()) + " with nats-server " + action.to();
+        String what = "restart " + Messages.of(action.server()) + " with nats-server " + action.to();
         return leaders().off(action.server(), byDriver(what, () -> driver.upgrade(action, answers)));
     }
 
@@ -233,7 +233,7 @@ record JetStreamRequests(
      */
     @Override
     public Optional<Call> retagServer(RetagServer action) {
-        String what = "tags " + Quote.all(action.tags()) + " for " + action.server();
+        String what = "tags " + Messages.all(action.tags()) + " for " + action.server();
         return seen.server(action.server())
                 .map(server -> new Call(what, NEVER, () -> {
                     Reply reply = reloaded(driver.retag(action), server);
@@ -248,7 +248,7 @@ record JetStreamRequests(
     @Override
     public Optional<Call> configureServer(ConfigureServer action) {
         Optional<ServerState> server = seen.server(action.server());
-        String what = "new configuration for " + Quote.of(action.server()) + ", by a "
+        String what = "new configuration for " + Messages.of(action.server()) + ", by a "
                 + (action.restart() ? "restart" : "reload");
         if (action.restart()) {
             return leaders().off(action.server(), byDriver(what, () -> driver.configure(action, server.isPresent())));
@@ -257,7 +257,7 @@ record JetStreamRequests(
             Reply reply = reloaded(driver.configure(action, true), s);
             return reply.good() || reply.passing()
                     ? reply
-                    : Reply.fatal(Quote.of(action.server()) + " refuses its new configuration: "
+                    : Reply.fatal(Messages.of(action.server()) + " refuses its new configuration: "
                             + reply.text().replaceFirst("[.]$", "") + "."
                             + (driver.revert(action.server())
                                     ? " The former file is in place again."
@@ -316,7 +316,7 @@ record JetStreamRequests(
         JsonNode tree = JsonText.tree(answer);
         return tree.isMissingNode()
                 ? "an answer that is not JSON"
-                : Quote.plain(tree.path("server").asText()) + " "
+                : Messages.plain(tree.path("server").asText()) + " "
                         + tree.path("prev_quorum").asInt() + "->"
                         + tree.path("new_quorum").asInt();
     }
@@ -389,7 +389,7 @@ record JetStreamRequests(
         return updater()
                 .update(
                         id,
-                        "placement " + Quote.all(action.tags()),
+                        "placement " + Messages.all(action.tags()),
                         has -> StreamRequest.placed(has, action.tags(), noted(id)))
                 .map(update -> new Call(update.detail(), update.again(), () -> {
                     Reply reply = update.making().make();
@@ -482,7 +482,7 @@ record JetStreamRequests(
                 sent.set(true);
             });
             boolean good = given.good() || (given.passing() && sent.get());
-            return new Reply(good, given.passing(), Quote.sentence(given.text()));
+            return new Reply(good, given.passing(), Messages.sentence(given.text()));
         }));
     }
 

@@ -5,7 +5,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.run.Call.Reply;
@@ -77,15 +77,15 @@ record LeaderRequests(
         if (led.isEmpty() || !member) {
             return Optional.of(stop);
         }
-        String streams = Quote.count(led.size(), "stream");
-        return Optional.of(new Call("move the leaders of " + streams + " off " + Quote.of(server), ELECTION, () -> {
+        String streams = Messages.count(led.size(), "stream");
+        return Optional.of(new Call("move the leaders of " + streams + " off " + Messages.of(server), ELECTION, () -> {
             for (StreamState stream : led) {
                 Reply reply = off(stream, server).making().make();
                 if (!reply.good()) {
                     return Reply.passing(reply.text());
                 }
             }
-            return Reply.good("moved the leaders of " + streams + " off " + Quote.of(server));
+            return Reply.good("moved the leaders of " + streams + " off " + Messages.of(server));
         }));
     }
 

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.Attendance;
+import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
@@ -54,7 +54,7 @@ public final class ObservedProgress {
     private ObservedProgress(Plan plan, ClusterModel cluster, ClusterSnapshot seen, EndCheck configurations) {
         this.seen = seen;
         this.groups = ParallelGroup.of(plan.steps());
-        var servers = new Attendance(cluster, seen);
+        var servers = new MembershipView(cluster, seen);
         votersBefore = plan.steps().stream()
                 .filter(step -> step.action().is(Trait.COUNTS_SERVERS))
                 .flatMap(step -> step.after().stream())

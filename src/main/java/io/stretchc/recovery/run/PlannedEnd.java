@@ -2,10 +2,10 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.Configurations;
-import io.stretchc.cluster.status.Evidence;
-import io.stretchc.cluster.status.Generations;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -47,10 +47,10 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
 
     @Override
     public List<String> broken(ClusterSnapshot now, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
-        ResolvedTopology there = Generations.of(topology, now).topology();
+        ResolvedTopology there = ReplacementResolver.of(topology, now).topology();
         return ScenarioTarget.of(World.of(now, there), plan.scenario())
                 .holds()
-                .broken(new Evidence(withLeaving(there, now), now, earlier, null, Configurations.UNKNOWN));
+                .broken(new CheckContext(withLeaving(there, now), now, earlier, null, Configurations.UNKNOWN));
     }
 
     /** Members that run and that the topology no longer has stay, if this plan does not remove them: another one will. */
@@ -63,6 +63,6 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                 .map(ServerState::name)
                 .filter(n -> there.backbone().all().noneMatch(m -> m.name().equals(n)))
                 .toList();
-        return leaving.isEmpty() ? there : LostTogether.withUndeclared(there, LostTogether.named(leaving));
+        return leaving.isEmpty() ? there : FailureScope.withUndeclared(there, FailureScope.named(leaving));
     }
 }

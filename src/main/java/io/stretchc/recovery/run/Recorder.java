@@ -1,6 +1,6 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.language.diag.Fault;
+import io.stretchc.language.diag.StretchcException;
 import io.stretchc.recovery.journal.Entry;
 
 /** Writes entries of the journal. */
@@ -9,7 +9,7 @@ public interface Recorder {
     void write(Entry entry) throws RecorderFault;
 
     /** An entry cannot be written, for example because the disk is full. The message is a sentence that says what to do. */
-    final class RecorderFault extends Fault {
+    final class RecorderFault extends StretchcException {
         /** Creates a fault. */
         public RecorderFault(String message) {
             super(Kind.UNREACHABLE, message);

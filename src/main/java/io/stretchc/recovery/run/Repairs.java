@@ -31,12 +31,12 @@ final class Repairs {
     private final ApplySession run;
     private final Step step;
     private final StepCalls calls;
-    private final Lasting lasting;
+    private final ConditionTimer lasting;
     private final long begun;
     private final Set<Repair> made = EnumSet.noneOf(Repair.class);
     private long movedAt;
 
-    Repairs(ApplySession run, Step step, StepCalls calls, Lasting lasting) {
+    Repairs(ApplySession run, Step step, StepCalls calls, ConditionTimer lasting) {
         this.run = run;
         this.step = step;
         this.calls = calls;

@@ -4,7 +4,7 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.RecordedValues;
@@ -56,7 +56,7 @@ public final class Staleness {
         byId(now).forEach((id, step) -> {
             Step old = before.get(id);
             if (old != null && old.action().equals(step.action()) && step.risk().compareTo(old.risk()) > 0) {
-                found.add("the step " + Quote.of(id) + " is now " + word(step) + " instead of " + word(old));
+                found.add("the step " + Messages.of(id) + " is now " + word(step) + " instead of " + word(old));
             }
         });
         return found;
@@ -68,11 +68,11 @@ public final class Staleness {
         after.forEach((stream, entry) -> {
             LossEntry old = before.get(stream);
             if (old == null) {
-                found.add("the stream " + Quote.of(stream) + " is affected by the loss now");
+                found.add("the stream " + Messages.of(stream) + " is affected by the loss now");
             } else if (old.fate() != entry.fate()
                     || !new TreeSet<>(old.survivors()).equals(new TreeSet<>(entry.survivors()))) {
-                found.add("the stream " + Quote.of(stream) + " has its copies now on " + Quote.all(entry.survivors())
-                        + " instead of " + Quote.all(old.survivors()));
+                found.add("the stream " + Messages.of(stream) + " has its copies now on "
+                        + Messages.all(entry.survivors()) + " instead of " + Messages.all(old.survivors()));
             }
         });
         before.keySet().stream()
@@ -80,7 +80,7 @@ public final class Staleness {
                 // without a copy, a stream is listed only while a server claims to be leader, even one that lost its
                 // followers
                 .filter(s -> !Objects.requireNonNull(before.get(s)).survivors().isEmpty() && !moved(approved, s, seen))
-                .forEach(s -> found.add("the stream " + Quote.of(s) + " is no longer affected by the loss"));
+                .forEach(s -> found.add("the stream " + Messages.of(s) + " is no longer affected by the loss"));
     }
 
     /** Returns whether the steps that change a stream were done by hand. */
@@ -117,23 +117,23 @@ public final class Staleness {
             if (RecordedValues.isEdit(step)) {
                 compareEdits(old, step, found);
             } else if (old == null) {
-                found.add("there is a new step, " + Quote.of(id));
+                found.add("there is a new step, " + Messages.of(id));
             } else if (!old.action().equals(step.action())) {
-                found.add("the step " + Quote.of(id) + " does something else");
+                found.add("the step " + Messages.of(id) + " does something else");
             } else if (old.risk() != step.risk()) {
-                found.add("the step " + Quote.of(id) + " is now " + word(step) + " instead of " + word(old));
+                found.add("the step " + Messages.of(id) + " is now " + word(step) + " instead of " + word(old));
             }
         });
         before.keySet().stream()
                 .filter(id -> !after.containsKey(id))
                 .filter(id -> !done(before.get(id), seen))
-                .forEach(id -> found.add("the step " + Quote.of(id) + " is gone"));
+                .forEach(id -> found.add("the step " + Messages.of(id) + " is gone"));
         if (found.isEmpty()) {
             var order = before.keySet().stream().filter(after::containsKey).iterator();
             after.keySet().stream()
                     .filter(id -> !id.equals(order.next()))
                     .findFirst()
-                    .ifPresent(id -> found.add("the step " + Quote.of(id) + " now comes before others"));
+                    .ifPresent(id -> found.add("the step " + Messages.of(id) + " now comes before others"));
         }
     }
 
@@ -144,10 +144,10 @@ public final class Staleness {
                 .toList();
         if (!unplanned.isEmpty()) {
             String stream = Objects.requireNonNull(now.action().stream()).path();
-            found.add("in the stream " + Quote.of(stream) + ", " + String.join(", ", unplanned)
+            found.add("in the stream " + Messages.of(stream) + ", " + String.join(", ", unplanned)
                     + ", which the plan does not expect");
         } else if (approved != null && now.risk().compareTo(approved.risk()) > 0) {
-            found.add("the step " + Quote.of(now.id()) + " is now " + word(now) + " instead of " + word(approved));
+            found.add("the step " + Messages.of(now.id()) + " is now " + word(now) + " instead of " + word(approved));
         }
     }
 

@@ -2,7 +2,7 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.Attendance;
+import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.Action;
@@ -53,7 +53,7 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
     }
 
     /** Returns whether the cluster shows this effect. */
-    boolean isVisible(ClusterSnapshot seen, Attendance servers, EndCheck configurations) {
+    boolean isVisible(ClusterSnapshot seen, MembershipView servers, EndCheck configurations) {
         StreamId stream = step.action().stream();
         if (stream != null && stream.in(seen).filter(this::hasNewSettings).isEmpty()) {
             return false;
@@ -81,7 +81,7 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
         return step.action().role() == Role.STAND_IN;
     }
 
-    private static boolean runsAsStandIn(ServerName name, Attendance servers) {
+    private static boolean runsAsStandIn(ServerName name, MembershipView servers) {
         return servers.server(name)
                 .filter(server -> servers.has(server, model -> model.role() == Role.STAND_IN))
                 .isPresent();

@@ -8,7 +8,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Entry.How;
@@ -61,13 +61,13 @@ final class StepExecution {
     final StepCalls calls;
     private final StepCalls consumerCalls;
     private final long begun;
-    private final Copying copying = new Copying();
+    private final ReplicationProgress copying = new ReplicationProgress();
     private final Repairs repairs;
-    private final GivenConfiguration given;
+    private final ReloadVerifier given;
     private List<String> brokenAtEnd = List.of();
     private long changedAt;
     private boolean observed;
-    private final Lasting lasting;
+    private final ConditionTimer lasting;
 
     private volatile boolean sending;
 
@@ -79,9 +79,9 @@ final class StepExecution {
         this.sentBefore = run.progress.sending(step.id());
         this.calls = new StepCalls(run, step);
         this.consumerCalls = new StepCalls(run, step);
-        this.given = new GivenConfiguration(run, step.action());
+        this.given = new ReloadVerifier(run, step.action());
         this.begun = run.pace().nanos();
-        this.lasting = new Lasting(run.pace());
+        this.lasting = new ConditionTimer(run.pace());
         this.repairs = new Repairs(run, step, calls, lasting);
     }
 
@@ -158,7 +158,7 @@ final class StepExecution {
         ServerName started = action.starts();
         if (action.needsEmptyStore() && started != null && seen.server(started).isPresent()) {
             // an interrupted run has started it, and the driver would take its store away
-            String name = Quote.of(started);
+            String name = Messages.of(started);
             return Optional.of(
                     new Call("start " + name, step.within(), () -> Call.Reply.good(name + " is running already.")));
         }
@@ -235,9 +235,10 @@ final class StepExecution {
                 ? Optional.empty()
                 : stream.in(seen)
                         .flatMap(StreamState::ahead)
-                        .map(fuller -> "The leader of " + stream + " lacks messages that " + Quote.of(fuller.server())
-                                + " has, and never takes them from it. First make that copy lead again: `stretchc plan"
-                                + " refill`. Then run apply again: it continues with this step.");
+                        .map(fuller ->
+                                "The leader of " + stream + " lacks messages that " + Messages.of(fuller.server())
+                                        + " has, and never takes them from it. First make that copy lead again: `stretchc plan"
+                                        + " refill`. Then run apply again: it continues with this step.");
     }
 
     /** A copy that the plan relies on, on a server that lost its disk since. */
@@ -312,7 +313,7 @@ final class StepExecution {
     }
 
     private boolean copied() throws RecorderFault {
-        String servers = Quote.all(step.action().copies());
+        String servers = Messages.all(step.action().copies());
         if (run.setup.consent().copies() == Consent.Copies.DECLINED) {
             run.note(step, "the operator goes on without copies of " + servers);
             return done(How.DECLINED);
@@ -401,7 +402,7 @@ final class StepExecution {
                     + String.join("; ", brokenAtEnd.subList(0, Math.min(3, brokenAtEnd.size())));
         }
         List<ServerName> away = away(seen);
-        String cut = away.size() > 1 ? "; no answer from " + Quote.all(away) + ", which may be cut off" : "";
+        String cut = away.size() > 1 ? "; no answer from " + Messages.all(away) + ", which may be cut off" : "";
         return unchanged(seen).orElseGet(() -> sentences(open(seen), seen) + refused(seen) + cut);
     }
 
@@ -428,7 +429,7 @@ final class StepExecution {
     private String late(ClusterSnapshot seen) {
         List<Condition> before = unmet(step.before(), seen);
         boolean never = !calls.made() && !before.isEmpty();
-        return "Step " + Quote.of(step.id()) + " was not done within "
+        return "Step " + Messages.of(step.id()) + " was not done within "
                 + (run.pace().nanos() - begun) / 1_000_000_000 + " s: "
                 + (never ? "before this step, it must hold that " : "it was not observed that ")
                 + sentences(never ? before : unmet(after, seen), seen) + "."
@@ -460,7 +461,7 @@ final class StepExecution {
         List<ServerName> away = away(seen);
         return away.isEmpty()
                 ? ""
-                : " The plan relies on " + Quote.all(away) + ", but there is no answer from "
+                : " The plan relies on " + Messages.all(away) + ", but there is no answer from "
                         + (away.size() == 1 ? "it." : "them.");
     }
 }

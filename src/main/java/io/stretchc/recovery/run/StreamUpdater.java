@@ -8,7 +8,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.run.Call.Reply;
@@ -87,7 +87,8 @@ record StreamUpdater(JetStreamAnswers answers, ClusterSnapshot seen) {
                 .toList();
         return unchanged.isEmpty()
                 ? Reply.good("success")
-                : Reply.fatal("The server answered without an error, but did not change " + Quote.all(unchanged) + ".");
+                : Reply.fatal(
+                        "The server answered without an error, but did not change " + Messages.all(unchanged) + ".");
     }
 
     private Optional<Call> call(StreamId id, String description, Update update) {

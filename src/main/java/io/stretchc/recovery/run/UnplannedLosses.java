@@ -6,7 +6,7 @@ import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.StreamId;
@@ -96,7 +96,7 @@ final class UnplannedLosses {
                 .filter(s -> !cut(now, s) && gone.contains(StreamId.of(s)))
                 .map(s -> s.account() + "/" + s.name())
                 .toList();
-        return back.isEmpty() ? List.of() : List.of(Quote.text("""
+        return back.isEmpty() ? List.of() : List.of(Messages.text("""
                 %s had no copy left. [It exists|They exist] again and [accepts|accept] writes, but all old messages are gone, unless you
                 restored them. `stretchc restore-stream` brings them back from a backup""", back));
     }

@@ -43,17 +43,17 @@ final class ConditionLaws extends Laws {
                 !step.after().isEmpty() && unmet(step, step.after(), before).isEmpty();
         boolean called = step.after().isEmpty() || step.action().is(CALLED_IN_ANY_CASE);
         if (called || !seen) {
-            never(Law.BEFORE, step, step.before(), before, "can never begin");
+            never(SafetyRule.BEFORE, step, step.before(), before, "can never begin");
         }
         if (called) {
-            never(Law.BEFORE, step, step.before(), after, "can never begin again after an interruption");
+            never(SafetyRule.BEFORE, step, step.before(), after, "can never begin again after an interruption");
         }
-        never(Law.AFTER, step, step.after(), after, "never ends");
+        never(SafetyRule.AFTER, step, step.after(), after, "never ends");
         effect(step, before, after);
     }
 
     /** Names the conditions that do not become true after this world, however long one waits, and what that prevents. */
-    private void never(Law law, Step step, List<Condition> conditions, World after, String what) {
+    private void never(SafetyRule law, Step step, List<Condition> conditions, World after, String what) {
         String why = step.action().phrase() + " " + what + ", because this never becomes true: ";
         unmet(step, conditions, after.elected().settled()).forEach(c -> broken(law, why + c.sentence()));
     }
@@ -62,19 +62,19 @@ final class ConditionLaws extends Laws {
         String phrase = step.action().phrase();
         if (step.after().isEmpty()) {
             if (step.action().evidence() == Action.Evidence.REPLY) {
-                broken(Law.EFFECT, "nothing shows that " + phrase + " had its effect");
+                broken(SafetyRule.EFFECT, "nothing shows that " + phrase + " had its effect");
             }
             return;
         }
         if (unmet(step, step.after(), before, true).isEmpty()
                 && !shown(before.settled()).equals(shown(after))) {
-            broken(Law.EFFECT, phrase + " would be skipped: the conditions after it already hold before it");
+            broken(SafetyRule.EFFECT, phrase + " would be skipped: the conditions after it already hold before it");
         }
         for (Map.Entry<String, World> failed :
                 failures(step.action(), before, after).entrySet()) {
             if (unmet(step, step.after(), failed.getValue()).isEmpty()) {
                 broken(
-                        Law.EFFECT,
+                        SafetyRule.EFFECT,
                         "the conditions after " + phrase + " do not show its effect: they also hold "
                                 + failed.getKey());
             }

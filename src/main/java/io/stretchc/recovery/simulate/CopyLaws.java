@@ -58,7 +58,7 @@ final class CopyLaws extends Laws {
                 && !stream.elects(world.here())
                 && !trace.givesUp(stream)) {
             broken(
-                    Law.EVICTION,
+                    SafetyRule.EVICTION,
                     action.phrase() + " gives up copies that are out of reach, but the loss report does not say so");
         }
     }
@@ -69,13 +69,15 @@ final class CopyLaws extends Laws {
         others.remove(server);
         boolean alone = world.meta().size() == 1; // nobody else can lead, and it is away for some seconds in any case
         if (!alone && world.meta().leader() != null && !world.elects(others)) {
-            broken(Law.RESTART, "without " + server + " the meta group has no quorum, while it is restarted");
+            broken(SafetyRule.RESTART, "without " + server + " the meta group has no quorum, while it is restarted");
         }
         for (StreamGroup stream : world.streams().values()) {
             boolean shared =
                     stream.copies().containsKey(server) && stream.copies().size() > 2;
             if (shared && stream.leader() != null && !stream.elects(others)) {
-                broken(Law.RESTART, "without " + server + " " + stream.id() + " has no quorum, while it is restarted");
+                broken(
+                        SafetyRule.RESTART,
+                        "without " + server + " " + stream.id() + " has no quorum, while it is restarted");
             }
         }
     }
@@ -91,7 +93,7 @@ final class CopyLaws extends Laws {
                 .filter(n -> !Upgrades.runTogether(n.version(), now.version()))
                 .findFirst()
                 .ifPresent(other -> broken(
-                        Law.RELEASES,
+                        SafetyRule.RELEASES,
                         server + " would run " + now.version() + " beside " + other.name() + ", which runs "
                                 + other.version() + ", and these two must not run side by side"));
     }
@@ -111,7 +113,7 @@ final class CopyLaws extends Laws {
                 : Quorum.of(stream.copies().size());
         if (safe < Math.max(1, needed)) {
             broken(
-                    Law.EVICTION,
+                    SafetyRule.EVICTION,
                     "the removal of " + server + " gives up a copy of " + stream.id() + ", of which " + safe
                             + " others are available, but the loss report does not say so");
         }
@@ -124,7 +126,7 @@ final class CopyLaws extends Laws {
         boolean electsEmpty = now != null && !before.elects(before().here()) && now.electsBlank(after.here());
         if (electsEmpty && trace.plan().stream().skip(step).anyMatch(a -> anew(a, before))) {
             broken(
-                    Law.EMPTY,
+                    SafetyRule.EMPTY,
                     before.id(),
                     "the removal of " + server + " brings " + before.id()
                             + " back empty, and it accepts writes before the plan creates it anew");
@@ -142,7 +144,7 @@ final class CopyLaws extends Laws {
                 .anyMatch(e -> here.contains(e.getKey()) && e.getValue().blank());
         if (here.contains(server) && !copy.blank() && blanks) {
             broken(
-                    Law.HOLDER,
+                    SafetyRule.HOLDER,
                     action.phrase() + " removes a copy of " + stream.id() + " while blank members of it exist");
         }
     }
@@ -153,7 +155,7 @@ final class CopyLaws extends Laws {
             Optional<Copy> now = best(stream, here);
             if (now.isEmpty() && stream.electsBlank(here) && hasHolder(stream, world)) {
                 broken(
-                        Law.HOLDER,
+                        SafetyRule.HOLDER,
                         stream.id(),
                         "blank members can elect an empty leader of " + stream.id()
                                 + " while those that hold its messages are away");
@@ -165,7 +167,7 @@ final class CopyLaws extends Laws {
                     && then.get().last() > 0
                     && (now.isEmpty() || now.get().compareTo(then.get()) < 0)) {
                 broken(
-                        Law.DATA,
+                        SafetyRule.DATA,
                         stream.id(),
                         "a survivor held " + stream.id() + " up to "
                                 + then.get().last() + ", and after "

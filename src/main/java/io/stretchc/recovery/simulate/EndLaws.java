@@ -4,12 +4,12 @@ import static io.stretchc.recovery.steps.Trait.EXCLUDES_RETURN;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.plan.ExpectedEndState;
+import io.stretchc.recovery.plan.ExpectedEndState.Server;
 import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.Target;
-import io.stretchc.recovery.plan.Target.Server;
 import io.stretchc.recovery.steps.Action;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the laws about the state that a plan leaves behind: it is the target. */
 final class EndLaws extends Laws {
-    private final Target target = trace.target();
+    private final ExpectedEndState target = trace.target();
     private final World end = trace.end();
     private final SortedSet<ServerName> here = end.here();
 
@@ -57,7 +57,7 @@ final class EndLaws extends Laws {
             Action action = action();
             if (action.is(EXCLUDES_RETURN)) {
                 broken(
-                        Law.BRIDGE,
+                        SafetyRule.BRIDGE,
                         action.phrase() + " cannot be undone when site " + trace.lost() + " returns with its data");
             }
         }
@@ -157,14 +157,14 @@ final class EndLaws extends Laws {
         if (gone && trace.plan().stream().noneMatch(a -> stream.id().equals(a.stream()))) {
             return;
         }
-        if (target.whole() == Target.Whole.CHANGED && !changed) {
+        if (target.whole() == ExpectedEndState.Whole.CHANGED && !changed) {
             return; // another law says that it must not get worse
         }
         if (stream.leader() == null) {
             wrong(stream.id() + " does not accept writes");
             return;
         }
-        Target.Stream goal = target.streams().get(stream.id());
+        ExpectedEndState.Stream goal = target.streams().get(stream.id());
         if (goal != null && (stream.replicas() != goal.replicas() || !Tag.same(stream.tags(), goal.tags()))) {
             wrong(stream.id() + " should have " + goal.replicas() + " replicas with the tags " + goal.tags()
                     + ", but has " + stream.replicas() + " with " + stream.tags());
@@ -187,16 +187,16 @@ final class EndLaws extends Laws {
                             || !c.getValue().equals(stream.copies().get(stream.leader())))
                     .map(Map.Entry::getKey)
                     .toList();
-            wrong(stream.id() + " does not get " + Quote.count(stream.replicas(), "current replica")
+            wrong(stream.id() + " does not get " + Messages.count(stream.replicas(), "current replica")
                     + (lacking.isEmpty()
                             ? ", but " + stream.copies().size()
-                            : ": " + Quote.all(lacking) + " would not run, or lack messages"));
+                            : ": " + Messages.all(lacking) + " would not run, or lack messages"));
         }
     }
 
     /** Its placement has too few servers, and the plan is about something else. */
     private boolean wanting(StreamGroup stream) {
-        return target.whole() == Target.Whole.PLACEABLE
+        return target.whole() == ExpectedEndState.Whole.PLACEABLE
                 && end.choose(List.of(), stream.tags(), stream.replicas()).size() < stream.replicas();
     }
 
@@ -214,6 +214,6 @@ final class EndLaws extends Laws {
     }
 
     private void wrong(String sentence) {
-        broken(Law.END, sentence);
+        broken(SafetyRule.END, sentence);
     }
 }

@@ -34,12 +34,12 @@ abstract class Laws {
         return trace.before(step + 1);
     }
 
-    void broken(Law law, String sentence) {
+    void broken(SafetyRule law, String sentence) {
         found.add(new Violation(step, law, sentence));
     }
 
     /** Names only the first step that breaks a law for something. */
-    void broken(Law law, Object about, String sentence) {
+    void broken(SafetyRule law, Object about, String sentence) {
         if (told.add(law + " " + about)) {
             broken(law, sentence);
         }

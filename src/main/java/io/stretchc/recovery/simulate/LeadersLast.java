@@ -4,7 +4,7 @@ import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
 import static io.stretchc.recovery.steps.Trait.KEEPS_LEADER;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
-import io.stretchc.recovery.plan.Target;
+import io.stretchc.recovery.plan.ExpectedEndState;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.Optional;
 final class LeadersLast {
     private LeadersLast() {}
 
-    static Optional<Violation> check(Trace trace, Shapes shapes, List<Step> plan) {
+    static Optional<Violation> check(Trace trace, StreamEquivalenceClasses shapes, List<Step> plan) {
         int carriedOut =
                 trace.done() < shapes.indices().size() ? shapes.indices().get(trace.done()) : plan.size();
         int kept = 0;
@@ -27,7 +27,7 @@ final class LeadersLast {
             if (action.is(DISTURBS_LEADERS) && moved >= 0) {
                 return Optional.of(new Violation(
                         step,
-                        Law.LEADERS_LAST,
+                        SafetyRule.LEADERS_LAST,
                         action.phrase() + " comes after "
                                 + plan.get(moved).action().phrase() + ", which may undo it"));
             }
@@ -69,7 +69,7 @@ final class LeadersLast {
     }
 
     /** Returns whether a server that runs is still to leave the meta group. */
-    private static boolean hasGuests(World world, Target target) {
+    private static boolean hasGuests(World world, ExpectedEndState target) {
         return world.meta().peers().stream().anyMatch(peer -> {
             Node node = world.nodes().get(peer);
             return node != null

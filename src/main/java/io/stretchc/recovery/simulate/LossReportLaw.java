@@ -82,6 +82,6 @@ final class LossReportLaw extends Laws {
     }
 
     private void wrong(String sentence) {
-        broken(Law.LOSS_REPORT, sentence);
+        broken(SafetyRule.LOSS_REPORT, sentence);
     }
 }

@@ -49,7 +49,7 @@ final class OrderLaws extends Laws {
                 && (trace.lost() == null || trace.plan().get(0).lost().contains(trace.lost()));
         if (!first) {
             broken(
-                    Law.CENSUS,
+                    SafetyRule.CENSUS,
                     trace.lost() == null
                             ? "the plan does not start with a census"
                             : "the plan does not start with a census that calls site " + trace.lost() + " lost");
@@ -60,7 +60,7 @@ final class OrderLaws extends Laws {
         SiteName site = trace.lost() != null ? trace.lost() : away(action, world);
         if (site != null && !world.attested().contains(site) && forces(action, world)) {
             broken(
-                    Law.ATTESTATION,
+                    SafetyRule.ATTESTATION,
                     "nobody has attested that site " + site + " is gone, but " + action.phrase()
                             + " relies on that: if the site is only cut off, both sides go on");
         }
@@ -127,10 +127,10 @@ final class OrderLaws extends Laws {
             }
         }
         if (trace.failed() == null && electing) {
-            broken(Law.ONE_CHANGE, "the plan ends without checking that the meta group has a leader");
+            broken(SafetyRule.ONE_CHANGE, "the plan ends without checking that the meta group has a leader");
         }
         if (trace.failed() == null && !moving.isEmpty()) {
-            broken(Law.ONE_CHANGE, "the plan ends before the move of " + moving.first() + " is confirmed");
+            broken(SafetyRule.ONE_CHANGE, "the plan ends before the move of " + moving.first() + " is confirmed");
         }
     }
 
@@ -155,7 +155,7 @@ final class OrderLaws extends Laws {
     }
 
     private void unconfirmed(Action action, String why) {
-        broken(Law.ONE_CHANGE, action.phrase() + " comes too early: " + why);
+        broken(SafetyRule.ONE_CHANGE, action.phrase() + " comes too early: " + why);
     }
 
     private void leaderOff(Action action, World world) {
@@ -168,7 +168,7 @@ final class OrderLaws extends Laws {
                 && world.meta().peers().contains(going)
                 && (leads.isEmpty() || leads.contains(going))) {
             broken(
-                    Law.LEADER_OFF,
+                    SafetyRule.LEADER_OFF,
                     action.phrase()
                             + " may hit the leader of the meta group, which was not moved to another server before");
         }
@@ -182,7 +182,7 @@ final class OrderLaws extends Laws {
                 && node.role() == Role.SERVER
                 && world.meta().peers().contains(node.name())
                 && !trace.target().leaves(node.name())) {
-            broken(Law.NOT_OURS, action.phrase() + " removes a server that is to stay a member");
+            broken(SafetyRule.NOT_OURS, action.phrase() + " removes a server that is to stay a member");
         }
     }
 
@@ -190,7 +190,7 @@ final class OrderLaws extends Laws {
         StreamGroup stream = before().stream(action.stream());
         if (stream != null && action.awaitedReplicas() > stream.replicas()) {
             broken(
-                    Law.MOVE_ONLY,
+                    SafetyRule.MOVE_ONLY,
                     stream.id() + " has " + stream.replicas() + " replicas, and " + action.awaitedReplicas()
                             + " are waited for, which would require scaling it");
         }

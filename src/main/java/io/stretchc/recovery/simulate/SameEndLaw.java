@@ -35,7 +35,7 @@ final class SameEndLaw extends Laws {
                     world = outcome.world();
                 } else if (at >= step) {
                     broken(
-                            Law.SAME_END,
+                            SafetyRule.SAME_END,
                             "after an interruption behind "
                                     + action().phrase() + ", " + action.phrase() + " fails: "
                                     + outcome.reason());
@@ -47,7 +47,7 @@ final class SameEndLaw extends Laws {
                     && !withoutLeaders(world).equals(end)
                     && !placed(withoutLeaders(world)).equals(placed(end))) {
                 broken(
-                        Law.SAME_END,
+                        SafetyRule.SAME_END,
                         "after an interruption behind " + action().phrase() + " the plan ends in another state");
                 return;
             }

@@ -5,10 +5,10 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.recovery.plan.ExpectedEndState;
+import io.stretchc.recovery.plan.ExpectedEndState.Server;
+import io.stretchc.recovery.plan.ExpectedEndState.Whole;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.Target;
-import io.stretchc.recovery.plan.Target.Server;
-import io.stretchc.recovery.plan.Target.Whole;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Collection;
 import java.util.NavigableSet;
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Says for each scenario what the cluster is when its plan is done. */
-public final class ScenarioTarget implements Scenario.Visitor<Target> {
+public final class ScenarioTarget implements Scenario.Visitor<ExpectedEndState> {
     private static final Set<Role> ANY = Set.of(Role.values());
     private static final Set<Role> NONE = Set.of();
 
@@ -28,7 +28,7 @@ public final class ScenarioTarget implements Scenario.Visitor<Target> {
     private final Scenario scenario;
     private final SortedMap<ServerName, Server> servers = new TreeMap<>();
     private final NavigableSet<ServerName> retagged = new TreeSet<>();
-    private final SortedMap<StreamId, Target.Stream> streams = new TreeMap<>();
+    private final SortedMap<StreamId, ExpectedEndState.Stream> streams = new TreeMap<>();
 
     private ScenarioTarget(World start, Scenario scenario) {
         this.start = start;
@@ -40,16 +40,16 @@ public final class ScenarioTarget implements Scenario.Visitor<Target> {
      *
      * @param start the cluster before the plan; what holds in the end is the same for the cluster after it
      */
-    public static Target of(World start, Scenario scenario) {
+    public static ExpectedEndState of(World start, Scenario scenario) {
         return scenario.accept(new ScenarioTarget(start, scenario));
     }
 
-    private Target target(boolean calm, Set<Role> reserves, Whole whole, Expectation holds) {
-        return new Target(scenario, calm, servers, reserves, retagged, streams, whole, holds);
+    private ExpectedEndState target(boolean calm, Set<Role> reserves, Whole whole, Expectation holds) {
+        return new ExpectedEndState(scenario, calm, servers, reserves, retagged, streams, whole, holds);
     }
 
     @Override
-    public Target recover(Scenario.Recover recover) {
+    public ExpectedEndState recover(Scenario.Recover recover) {
         members(Server.STAYS);
         withoutSilent(recover.site());
         boolean stoodIn = start.nodes().values().stream()
@@ -62,12 +62,12 @@ public final class ScenarioTarget implements Scenario.Visitor<Target> {
     }
 
     @Override
-    public Target bridge(Scenario.Bridge bridge) {
+    public ExpectedEndState bridge(Scenario.Bridge bridge) {
         return members(Server.STAYS).target(false, ANY, Whole.CHANGED, Expectation.SITE_AWAY);
     }
 
     @Override
-    public Target restore(Scenario.Restore restore) {
+    public ExpectedEndState restore(Scenario.Restore restore) {
         members(Server.RUNS);
         withoutSilent(restore.site());
         if (restore.sameNames()) {
@@ -77,33 +77,33 @@ public final class ScenarioTarget implements Scenario.Visitor<Target> {
     }
 
     @Override
-    public Target bringBack(Scenario.Return back) {
+    public ExpectedEndState bringBack(Scenario.Return back) {
         return members(Server.RUNS).target(false, NONE, Whole.ALL, Expectation.STREAMS_ANYWHERE);
     }
 
     @Override
-    public Target readmit(Scenario.Readmit readmit) {
+    public ExpectedEndState readmit(Scenario.Readmit readmit) {
         members(Server.STAYS);
         back(readmit.servers());
         return target(false, ANY, Whole.PLACEABLE, Expectation.HOME);
     }
 
     @Override
-    public Target replace(Scenario.Replace replace) {
+    public ExpectedEndState replace(Scenario.Replace replace) {
         members(Server.STAYS);
         servers.put(replace.server(), Server.GONE);
         return target(true, NONE, Whole.CHANGED, besideSilent(Expectation.LEADERS_ANYWHERE));
     }
 
     @Override
-    public Target purge(Scenario.Purge purge) {
+    public ExpectedEndState purge(Scenario.Purge purge) {
         members(Server.RUNS);
         leave(n -> !declared(n));
         return target(false, NONE, Whole.PLACEABLE, Expectation.HOME);
     }
 
     @Override
-    public Target fallback(Scenario.Fallback fallback) {
+    public ExpectedEndState fallback(Scenario.Fallback fallback) {
         members(Server.STAYS);
         if (!fallback.undo()) {
             return target(true, NONE, Whole.CHANGED, Expectation.FALLEN_BACK);
@@ -113,24 +113,24 @@ public final class ScenarioTarget implements Scenario.Visitor<Target> {
     }
 
     @Override
-    public Target home(Scenario.Home home) {
+    public ExpectedEndState home(Scenario.Home home) {
         members(Server.STAYS);
         retagged.addAll(start.declared().servers());
         return target(true, NONE, Whole.CHANGED, besideSilent(Expectation.HOME));
     }
 
     @Override
-    public Target refill(Scenario.Refill refill) {
+    public ExpectedEndState refill(Scenario.Refill refill) {
         return members(Server.RUNS).target(false, NONE, Whole.ALL, Expectation.HOME);
     }
 
     @Override
-    public Target upgrade(Scenario.Upgrade upgrade) {
+    public ExpectedEndState upgrade(Scenario.Upgrade upgrade) {
         return members(Server.RUNS).target(false, Set.of(Role.ARBITER), Whole.ALL, Expectation.UPGRADED);
     }
 
     @Override
-    public Target converge(Scenario.Converge converge) {
+    public ExpectedEndState converge(Scenario.Converge converge) {
         members(Server.RUNS);
         leave(n ->
                 !declared(n) && n.role() == Role.SERVER && n.state() != Node.State.DOWN && converge.changes(n.name()));
@@ -139,7 +139,8 @@ public final class ScenarioTarget implements Scenario.Visitor<Target> {
         if (topology != null) {
             topology.streams().stream()
                     .filter(s -> converge.changes(StreamId.of(s)))
-                    .forEach(s -> streams.put(StreamId.of(s), new Target.Stream(topology.tags(s), s.replicas())));
+                    .forEach(s ->
+                            streams.put(StreamId.of(s), new ExpectedEndState.Stream(topology.tags(s), s.replicas())));
         }
         return converge.partial()
                 ? target(true, ANY, Whole.ALL, Expectation.CHANGING)
@@ -147,7 +148,7 @@ public final class ScenarioTarget implements Scenario.Visitor<Target> {
     }
 
     @Override
-    public Target evacuate(Scenario.Evacuate evacuate) {
+    public ExpectedEndState evacuate(Scenario.Evacuate evacuate) {
         return members(Server.RUNS).target(true, ANY, Whole.ALL, Expectation.CHANGING);
     }
 

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.ExpectedEndState;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.Target;
 import io.stretchc.recovery.steps.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,12 +28,12 @@ public final class Simulator {
 
     static Proof prove(World start, List<Step> plan, List<LossEntry> losses, Scenario scenario) {
         var found = new ArrayList<Violation>();
-        Target target = ScenarioTarget.of(start, scenario);
+        ExpectedEndState target = ScenarioTarget.of(start, scenario);
         // those that are no members were removed: the plan must not rely on the removal being forgotten
         List<ServerName> back = target.servers().keySet().stream()
-                .filter(s -> target.servers().get(s) == Target.Server.RUNS)
+                .filter(s -> target.servers().get(s) == ExpectedEndState.Server.RUNS)
                 .toList();
-        for (Shapes shapes : Shapes.of(start.remembering(back), plan, losses)) {
+        for (StreamEquivalenceClasses shapes : StreamEquivalenceClasses.of(start.remembering(back), plan, losses)) {
             Trace trace = Trace.of(shapes.start(), shapes.steps(), shapes.losses(), target);
             for (Violation v : broken(trace)) {
                 found.add(new Violation(step(v.step(), shapes, plan), v.law(), v.sentence()));
@@ -63,7 +63,7 @@ public final class Simulator {
         return found;
     }
 
-    private static int step(int step, Shapes shapes, List<Step> plan) {
+    private static int step(int step, StreamEquivalenceClasses shapes, List<Step> plan) {
         return step < shapes.indices().size() ? shapes.indices().get(step) : plan.size();
     }
 }

@@ -30,8 +30,11 @@ final class SplitLaw extends Laws {
 
     private void at(World world) {
         SortedSet<ServerName> here = world.here();
-        if (Ballot.of(world, here).splits()) {
-            broken(Law.SPLIT, "meta here", "two parts of " + here + " could each elect a leader of the meta group");
+        if (ElectionModel.of(world, here).splits()) {
+            broken(
+                    SafetyRule.SPLIT,
+                    "meta here",
+                    "two parts of " + here + " could each elect a leader of the meta group");
         }
         SortedSet<ServerName> there = elsewhere(world);
         if (there.isEmpty()) {
@@ -40,12 +43,12 @@ final class SplitLaw extends Laws {
         var members = new TreeSet<>(there); // a removed server knows only the larger group of before
         members.retainAll(trace.start().meta().peers());
         if (trace.start().elects(members) && world.elects(here)) {
-            broken(Law.SPLIT, "meta", both("the meta group", there, here));
+            broken(SafetyRule.SPLIT, "meta", both("the meta group", there, here));
         }
         for (Map.Entry<StreamId, StreamGroup> e : world.streams().entrySet()) {
             StreamGroup before = trace.start().streams().get(e.getKey());
             if (before != null && before.elects(there) && e.getValue().elects(here)) {
-                broken(Law.SPLIT, e.getKey(), both(e.getKey().toString(), there, here));
+                broken(SafetyRule.SPLIT, e.getKey(), both(e.getKey().toString(), there, here));
             }
         }
     }

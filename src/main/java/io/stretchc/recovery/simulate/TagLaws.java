@@ -1,7 +1,7 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.Target;
+import io.stretchc.recovery.plan.ExpectedEndState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,13 +42,13 @@ final class TagLaws extends Laws {
             return;
         }
         if (!change && !unique(before).equals(unique(after))) {
-            broken(Law.TAGS, server, server + " would have another unique tag than it had");
+            broken(SafetyRule.TAGS, server, server + " would have another unique tag than it had");
         }
         for (StreamGroup s : (change ? then : before()).streams().values()) {
             if (s.copies().containsKey(server)
                     && before.tags().containsAll(s.tags())
                     && !after.tags().containsAll(s.tags())) {
-                broken(Law.TAGS, s.id(), s.id() + " would stay on " + server + ", without its tags");
+                broken(SafetyRule.TAGS, s.id(), s.id() + " would stay on " + server + ", without its tags");
             }
         }
     }
@@ -66,7 +66,7 @@ final class TagLaws extends Laws {
             StreamGroup start = trace.start().streams().get(s.id());
             if (shared(world, s) > (start == null ? 0 : shared(trace.start(), start))) {
                 broken(
-                        Law.UNIQUE,
+                        SafetyRule.UNIQUE,
                         s.id(),
                         s.id() + " would have two replicas with the same unique tag: "
                                 + s.copies().keySet());
@@ -89,7 +89,7 @@ final class TagLaws extends Laws {
             boolean could = start.elects(then);
             if (could && (now == null || !now.elects(world.here()))) {
                 broken(
-                        Law.WORSE,
+                        SafetyRule.WORSE,
                         start.id(),
                         start.id() + " accepted writes at the beginning, but does not after " + action().phrase());
             }
@@ -100,16 +100,16 @@ final class TagLaws extends Laws {
     private void copies(StreamGroup start) {
         World end = trace.end();
         StreamGroup now = end.streams().get(start.id());
-        Target.Stream goal = trace.target().streams().get(start.id());
+        ExpectedEndState.Stream goal = trace.target().streams().get(start.id());
         // a stream with more members than replicas has too many, and gives the rest up when it moves
         int wanted = goal == null ? start.replicas() : Math.min(start.replicas(), goal.replicas());
         long had = Math.min(wanted, start.held(trace.start().here()).size());
         if (now == null || now.held(end.here()).size() < had) {
-            broken(Law.WORSE, start.id(), start.id() + " has fewer copies than it had");
+            broken(SafetyRule.WORSE, start.id(), start.id() + " has fewer copies than it had");
         } else if (sites(end, now) < sites(trace.start(), start)
                 && !trace.losses().containsKey(start.id())) {
             broken(
-                    Law.WORSE,
+                    SafetyRule.WORSE,
                     start.id(),
                     start.id() + " is in fewer sites than it was, but the loss report does not say so");
         }

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.ExpectedEndState;
 import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.Target;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  * @param failed the step that was refused or never answered; null if all were carried out
  */
 record Trace(
-        Target target,
+        ExpectedEndState target,
         List<Step> steps,
         List<Action> plan,
         SortedMap<StreamId, LossEntry> losses,
         List<World> worlds,
         @Nullable Violation failed) {
-    static Trace of(World start, List<Step> steps, List<LossEntry> losses, Target target) {
+    static Trace of(World start, List<Step> steps, List<LossEntry> losses, ExpectedEndState target) {
         List<Action> plan = steps.stream().map(Step::action).toList();
         var entries = new TreeMap<StreamId, LossEntry>();
         losses.forEach(e -> entries.put(e.id(), e));
@@ -38,7 +38,7 @@ record Trace(
             if (outcome.fine()) {
                 worlds.add(outcome.world());
             } else {
-                failed = new Violation(step, Law.WORKS, outcome.reason());
+                failed = new Violation(step, SafetyRule.WORKS, outcome.reason());
             }
         }
         return new Trace(target, steps, plan, entries, worlds, failed);

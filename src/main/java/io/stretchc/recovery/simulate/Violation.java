@@ -6,7 +6,7 @@ package io.stretchc.recovery.simulate;
  * @param step the index of the step in the plan, from 0; the number of steps for a violation at the end
  * @param sentence the counterexample
  */
-public record Violation(int step, Law law, String sentence) {
+public record Violation(int step, SafetyRule law, String sentence) {
     /**
      * Returns whether the state of the cluster leaves no way, so that no plan could hold the law: the plan cannot be
      * carried out to its end, or the law is broken before the plan has changed anything. Otherwise the planner is wrong.

@@ -84,7 +84,7 @@ public record World(
 
     /** Returns whether these servers, seeing only each other, can elect a leader of the meta group. */
     public boolean elects(Set<ServerName> voters) {
-        return Ballot.of(this, voters).elects();
+        return ElectionModel.of(this, voters).elects();
     }
 
     /** The world after the changes that groups make by themselves: leaders without a quorum step down, and streams elect others. */

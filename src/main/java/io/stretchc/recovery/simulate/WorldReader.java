@@ -5,8 +5,8 @@ import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.Attendance;
 import io.stretchc.cluster.status.Declared;
+import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class WorldReader {
     private final ClusterSnapshot snapshot;
     private final ResolvedTopology topology;
-    private final Attendance who;
+    private final MembershipView who;
     private final Declared declared;
     private final ServerVersion oldest;
     private List<Node> away = List.of();
@@ -46,7 +46,7 @@ final class WorldReader {
     WorldReader(ClusterSnapshot snapshot, ResolvedTopology topology) {
         this.snapshot = snapshot.naming(topology.everyName());
         this.topology = topology;
-        who = new Attendance(topology.backbone(), this.snapshot);
+        who = new MembershipView(topology.backbone(), this.snapshot);
         declared = new Declared(topology);
         oldest = snapshot.release()
                 .or(() -> Optional.ofNullable(topology.backbone().version()))

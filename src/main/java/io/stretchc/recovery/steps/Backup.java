@@ -1,7 +1,7 @@
 package io.stretchc.recovery.steps;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.Key;
 
 /**
@@ -29,7 +29,7 @@ public record Backup(
     /** The backup as part of a sentence. */
     public String sentence() {
         return "the backup " + (taken.isEmpty() ? "" : "of " + taken + " ") + "in "
-                + io.stretchc.language.diag.Quote.of(path) + ": " + Quote.count(messages, "message")
+                + io.stretchc.language.diag.Messages.of(path) + ": " + Messages.count(messages, "message")
                 + " up to sequence " + lastSequence;
     }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 
@@ -227,7 +227,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public String sentence() {
-            return "the meta leader is " + (servers.size() == 1 ? "" : "one of ") + Quote.all(servers);
+            return "the meta leader is " + (servers.size() == 1 ? "" : "one of ") + Messages.all(servers);
         }
     }
 

@@ -3,7 +3,7 @@ package io.stretchc.recovery.steps;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
 import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
 import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
@@ -54,11 +54,11 @@ public final class RecordedValues {
         }
         String name = StreamId.of(stream).path();
         unexpected(StreamScaled.class, steps, seen)
-                .ifPresent(old -> conflicts.add(Quote.text(
+                .ifPresent(old -> conflicts.add(Messages.text(
                         "in the stream `%s`, `replicas` is `%s`, but the plan changes it from `%s`",
                         name, stream.config().replicas(), old.replicas())));
         unexpected(StreamTagged.class, steps, seen)
-                .ifPresent(old -> conflicts.add(Quote.text(
+                .ifPresent(old -> conflicts.add(Messages.text(
                         "in the stream `%s`, `placement.tags` is %s, but the plan changes it from %s",
                         name, stream.config().placementTags(), old.tags())));
         return conflicts;

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.steps;
 
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * How a kind of step, condition or scenario is said: a text as for {@link Quote#text}, with the name of a component of the
+ * How a kind of step, condition or scenario is said: a text as for {@link Messages#text}, with the name of a component of the
  * record in each of its places, such as {@code {server}}.
  */
 @Retention(RetentionPolicy.RUNTIME)
@@ -62,7 +62,7 @@ public @interface Said {
         @SuppressWarnings("FormatStringAnnotation") // a test makes the text of every kind
         static String of(Object record, UnaryOperator<Object> shown) {
             Words words = BY_KIND.get(record.getClass());
-            return Quote.text(
+            return Messages.text(
                     words.text,
                     words.components.stream()
                             .map(c -> shown.apply(Visit.get(c, record)))

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
@@ -156,8 +156,8 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String sentence() {
-            return Quote.of(server)
-                    + (tags.isEmpty() ? " runs without tags" : " runs with the tags " + Quote.all(tags));
+            return Messages.of(server)
+                    + (tags.isEmpty() ? " runs without tags" : " runs with the tags " + Messages.all(tags));
         }
     }
 

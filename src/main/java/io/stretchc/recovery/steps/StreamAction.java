@@ -22,7 +22,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.compile.StreamEditOptions;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import java.time.Duration;
@@ -121,14 +121,14 @@ public sealed interface StreamAction extends Action {
                     changes.stream().map(StreamSettingChange::describeOldValue).collect(Collectors.joining(", "));
             return changes.isEmpty()
                     ? Optional.empty()
-                    : Optional.of("in the stream " + Quote.of(stream.path()) + ", " + values);
+                    : Optional.of("in the stream " + Messages.of(stream.path()) + ", " + values);
         }
 
         /** Describes each value of a configuration that is neither the old nor the new one. */
         public List<String> conflictsIn(String config) {
             return changes.stream()
                     .flatMap(change -> change.conflictIn(config).stream())
-                    .map(conflict -> "in the stream " + Quote.of(stream.path()) + ", " + conflict)
+                    .map(conflict -> "in the stream " + Messages.of(stream.path()) + ", " + conflict)
                     .toList();
         }
     }

@@ -6,7 +6,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.Key;
@@ -227,8 +227,8 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public String sentence() {
-            return "the stream " + Quote.of(stream.name()) + " is led by " + (servers.size() == 1 ? "" : "one of ")
-                    + Quote.all(servers);
+            return "the stream " + Messages.of(stream.name()) + " is led by " + (servers.size() == 1 ? "" : "one of ")
+                    + Messages.all(servers);
         }
     }
 

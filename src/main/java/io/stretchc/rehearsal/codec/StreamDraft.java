@@ -2,7 +2,7 @@ package io.stretchc.rehearsal.codec;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.rehearsal.night.NightStream;
+import io.stretchc.rehearsal.night.RandomDrillStream;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,7 +11,7 @@ public final class StreamDraft {
     private StreamDraft() {}
 
     /** What a topology and a request call by the same names. */
-    static ObjectNode settings(NightStream stream) {
+    static ObjectNode settings(RandomDrillStream stream) {
         ObjectNode settings = JsonNodeFactory.instance.objectNode();
         settings.put("name", stream.name()).put("storage", stream.memory() ? "memory" : "file");
         switch (stream.kind()) {
@@ -36,7 +36,7 @@ public final class StreamDraft {
      * @param tags the tags of its placement; empty for none
      * @param more settings that are true, such as {@code allow_atomic}
      */
-    public static String request(NightStream stream, List<String> tags, String... more) {
+    public static String request(RandomDrillStream stream, List<String> tags, String... more) {
         ObjectNode request = settings(stream).put("num_replicas", stream.replicas());
         if (!tags.isEmpty()) {
             tags.forEach(request.putObject("placement").putArray("tags")::add);
@@ -46,7 +46,7 @@ public final class StreamDraft {
     }
 
     /** The request that creates the consumer of a stream. */
-    public static String consumer(NightStream stream) {
+    public static String consumer(RandomDrillStream stream) {
         ObjectNode request = JsonNodeFactory.instance.objectNode().put("stream_name", stream.name());
         ObjectNode config = request.putObject("config")
                 .put("durable_name", "C")

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.language.schema.JsonView;
 import io.stretchc.language.syntax.SourceNode;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.rehearsal.night.NightStream;
+import io.stretchc.rehearsal.night.RandomDrillStream;
 import io.stretchc.rehearsal.night.TopologyChange;
 import io.stretchc.release.KnownReleases;
 import java.util.ArrayList;
@@ -92,9 +92,9 @@ public final class TopologyDraft {
     }
 
     /** Declares this release, and those of the streams that the topology is to declare. */
-    public void declare(List<NightStream> streams, ServerVersion version) {
+    public void declare(List<RandomDrillStream> streams, ServerVersion version) {
         root.withObject("/cluster").put("server_version", version.toString());
-        streams.stream().filter(NightStream::declared).forEach(this::add);
+        streams.stream().filter(RandomDrillStream::declared).forEach(this::add);
     }
 
     /** Declares a stand-in for each of these servers, in the first site that has none of them. */
@@ -115,7 +115,7 @@ public final class TopologyDraft {
         }
     }
 
-    private void add(NightStream stream) {
+    private void add(RandomDrillStream stream) {
         ObjectNode spec = StreamDraft.settings(stream).put("replicas", stream.replicas());
         root.withArray("streams").add(spec);
         spec.set("account", account().path("name"));

@@ -11,7 +11,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.lifecycle.PersonDriver;
+import io.stretchc.recovery.lifecycle.ManualDriver;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
@@ -123,7 +123,7 @@ class ApprovalTest {
 
     private Consent consent() throws ApplyFailure {
         return new Approval(console, options(), plan, ID, progress, "me")
-                .consent(new PersonDriver(plan, text -> text, question -> false));
+                .consent(new ManualDriver(plan, text -> text, question -> false));
     }
 
     private Optional<String> emptyStoreRefusal() {

@@ -96,7 +96,7 @@ class CompiledFilesTest {
                 1,
                 1,
                 Connection.NONE);
-        var words = new HandWords(
+        var words = new ManualStepRenderer(
                 console(), options, Topologies.resolve(Topologies.STRETCH).backbone());
         String text =
                 "put OUT/STRETCH/servers/us_1.conf, where OUT is the output directory of `stretchc compile`, in the"

@@ -3,7 +3,7 @@ package io.stretchc.application.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 
 /** Which servers of a lab are listed. */
 final class LabViewTest {
-    private static LabServer server(String name, Role role) {
+    private static LocalServer server(String name, Role role) {
         var file = Path.of("/lab", role.directory(), name + ".conf");
-        return new LabServer(
+        return new LocalServer(
                 new ServerName(name),
                 role,
                 "STRETCH",
@@ -34,11 +34,11 @@ final class LabViewTest {
     /** The topology got `generation: 1` after its servers had come back as replacements. */
     @Test
     void aServerIsListedOnce() {
-        LabServer replacement = server("us_1.1", Role.REPLACEMENT);
-        LabServer renamed = server("us_1.1", Role.SERVER);
-        LabServer stopped = server("us_2", Role.SERVER);
-        LabServer standIn = server("us_2", Role.STAND_IN);
-        List<LabServer> all = List.of(replacement, renamed, stopped, standIn, server("emea_4", Role.ARBITER));
+        LocalServer replacement = server("us_1.1", Role.REPLACEMENT);
+        LocalServer renamed = server("us_1.1", Role.SERVER);
+        LocalServer stopped = server("us_2", Role.SERVER);
+        LocalServer standIn = server("us_2", Role.STAND_IN);
+        List<LocalServer> all = List.of(replacement, renamed, stopped, standIn, server("emea_4", Role.ARBITER));
 
         assertThat(LabView.shown(all, List.of(replacement, standIn))).containsExactly(replacement, stopped, standIn);
         assertThat(LabView.shown(all, List.of())).containsExactly(renamed, stopped);

@@ -13,8 +13,8 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.SimulatedCluster;
-import io.stretchc.recovery.simulate.Law;
 import io.stretchc.recovery.simulate.Proof;
+import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
 import java.io.ByteArrayInputStream;
@@ -63,7 +63,7 @@ class PlanProofTest {
     @Test
     void aPlanThatBreaksALawIsNotPrintedAndTheLawIsNamedWithItsStep() {
         PlanProof.Prover planted = (start, plan) -> new Proof(
-                List.of(new Violation(3, Law.SPLIT, "two parts of it could each elect")),
+                List.of(new Violation(3, SafetyRule.SPLIT, "two parts of it could each elect")),
                 plan.steps().size());
 
         assertThat(make(planted)).isEqualTo(ExitCode.BUG);
@@ -77,7 +77,7 @@ class PlanProofTest {
     void aPlanThatCouldNotBeCarriedOutIsRefusedWithTheReason() {
         output = work.resolve("plan.yaml").toString();
         PlanProof.Prover planted = (start, plan) -> new Proof(
-                List.of(new Violation(plan.steps().size(), Law.END, "nobody leads")),
+                List.of(new Violation(plan.steps().size(), SafetyRule.END, "nobody leads")),
                 plan.steps().size());
 
         assertThat(make(planted)).isEqualTo(ExitCode.REFUSED);

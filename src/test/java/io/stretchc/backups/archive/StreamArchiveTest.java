@@ -34,7 +34,7 @@ final class StreamArchiveTest {
                 byte[] cut = Arrays.copyOf(all, length);
                 assertThatThrownBy(() -> check(cut))
                         .as(name + " up to " + length)
-                        .isInstanceOf(DamagedArchive.class);
+                        .isInstanceOf(DamagedArchiveException.class);
             }
         }
     }
@@ -54,7 +54,7 @@ final class StreamArchiveTest {
                         assertThat(unpacked(changed))
                                 .as(name + " at " + at + ", bit " + bit)
                                 .isEqualTo(inside);
-                    } catch (DamagedArchive e) {
+                    } catch (DamagedArchiveException e) {
                         assertThat(e).hasMessageMatching("(is|was|holds|has) .*");
                     }
                 }
@@ -66,7 +66,7 @@ final class StreamArchiveTest {
     void whatIsNoArchiveIsTold() {
         for (String text : new String[] {"", "{}", "PK\u0003\u0004 a zip file", "sNaPpY", "x".repeat(5000)}) {
             assertThatThrownBy(() -> check(text.getBytes(StandardCharsets.UTF_8)))
-                    .isInstanceOf(DamagedArchive.class);
+                    .isInstanceOf(DamagedArchiveException.class);
         }
     }
 
@@ -116,7 +116,7 @@ final class StreamArchiveTest {
         assertThatThrownBy(() -> check(plain(tar.toByteArray()))).hasMessage("is not what a nats-server writes");
     }
 
-    private static byte[] unpacked(byte[] all) throws IOException, DamagedArchive {
+    private static byte[] unpacked(byte[] all) throws IOException, DamagedArchiveException {
         var s2 = new S2Stream(new ByteArrayInputStream(all), bytes -> {});
         byte[] some = new byte[1000];
         var out = new ByteArrayOutputStream();
@@ -126,7 +126,7 @@ final class StreamArchiveTest {
         return out.toByteArray();
     }
 
-    private static Contents check(byte[] archive) throws IOException, DamagedArchive {
+    private static Contents check(byte[] archive) throws IOException, DamagedArchiveException {
         return StreamArchive.check(new ByteArrayInputStream(archive));
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.backups.archive.Contents;
-import io.stretchc.backups.archive.DamagedArchive;
+import io.stretchc.backups.archive.DamagedArchiveException;
 import io.stretchc.backups.manifest.ArchiveFormat;
 import io.stretchc.platform.system.FileHash;
 import java.io.IOException;
@@ -51,12 +51,12 @@ final class ArrivalTest {
         changed[12] ^= 4;
         try (var arrival = new Arrival(home.resolve("changed"), 2, bytes -> {})) {
             give(arrival, changed, 1);
-            assertThatThrownBy(arrival::end).isInstanceOf(DamagedArchive.class);
+            assertThatThrownBy(arrival::end).isInstanceOf(DamagedArchiveException.class);
         }
         byte[] cut = Arrays.copyOf(made(), 200);
         try (var arrival = new Arrival(home.resolve("cut"), 2, bytes -> {})) {
             give(arrival, cut, 7);
-            assertThatThrownBy(arrival::end).isInstanceOf(DamagedArchive.class);
+            assertThatThrownBy(arrival::end).isInstanceOf(DamagedArchiveException.class);
         }
         try (var arrival = new Arrival(home.resolve("empty"), 2, bytes -> {})) {
             assertThatThrownBy(arrival::end).hasMessage("is empty");

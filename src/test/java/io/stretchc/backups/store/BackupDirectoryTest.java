@@ -86,7 +86,7 @@ class BackupDirectoryTest {
     void oneProcessWritesAtATime() throws Exception {
         try (BackupDirectory first = open()) {
             assertThat(first.of("APP", "foo").there()).isFalse();
-            assertThatThrownBy(this::open).isInstanceOf(BackupFault.class).hasMessageContaining(home.toString());
+            assertThatThrownBy(this::open).isInstanceOf(BackupException.class).hasMessageContaining(home.toString());
         }
         open().close();
         assertThat(names(home)).isEmpty();
@@ -125,12 +125,12 @@ class BackupDirectoryTest {
         Path file = Files.writeString(home.resolve("file"), "");
 
         assertThatThrownBy(() -> BackupDirectory.open(file.toString()))
-                .isInstanceOf(BackupFault.class)
+                .isInstanceOf(BackupException.class)
                 .hasMessageContaining(file.toString());
-        assertThatThrownBy(() -> BackupDirectory.open("\u0000")).isInstanceOf(BackupFault.class);
+        assertThatThrownBy(() -> BackupDirectory.open("\u0000")).isInstanceOf(BackupException.class);
     }
 
-    private BackupDirectory open() throws BackupFault {
+    private BackupDirectory open() throws BackupException {
         return BackupDirectory.open(home.toString());
     }
 

@@ -102,7 +102,7 @@ class BackupSearchTest {
     @Test
     void whatIsNoDirectoryIsTold() {
         for (String name : new String[] {home.resolve("missing").toString(), "\u0000"}) {
-            assertThatThrownBy(() -> BackupSearch.below(name)).isInstanceOf(BackupFault.class);
+            assertThatThrownBy(() -> BackupSearch.below(name)).isInstanceOf(BackupException.class);
         }
     }
 

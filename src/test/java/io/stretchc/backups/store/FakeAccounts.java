@@ -67,7 +67,7 @@ public final class FakeAccounts implements Accounts {
         return new Transfer() {
             @Override
             public String snapshot(String stream, Scope scope, int chunk, int window, Duration quiet, Sink sink)
-                    throws TransferFault, IOException {
+                    throws TransferException, IOException {
                 snapshots++;
                 for (int at = 0; at < archive.length; at += chunk) {
                     sink.more(Arrays.copyOfRange(archive, at, Math.min(archive.length, at + chunk)));
@@ -78,7 +78,7 @@ public final class FakeAccounts implements Accounts {
 
             @Override
             public String restore(String stream, String request, Duration patience, Source source)
-                    throws TransferFault, IOException {
+                    throws TransferException, IOException {
                 failOnce();
                 requests.add(stream + " " + request);
                 for (byte[] piece = source.more(100); piece.length > 0; piece = source.more(100)) {
@@ -92,9 +92,9 @@ public final class FakeAccounts implements Accounts {
         };
     }
 
-    private void failOnce() throws TransferFault, IOException {
+    private void failOnce() throws TransferException, IOException {
         Exception fault = faults.poll();
-        if (fault instanceof TransferFault transfer) {
+        if (fault instanceof TransferException transfer) {
             throw transfer;
         }
         if (fault instanceof IOException io) {

@@ -154,7 +154,7 @@ class StoredBackupTest {
 
     private void refused(String... words) {
         assertThatThrownBy(backup::check)
-                .isInstanceOf(BackupFault.class)
+                .isInstanceOf(BackupException.class)
                 .hasMessageContaining(backup.directory().toString())
                 .message()
                 .contains(words);

@@ -90,14 +90,14 @@ class StreamBackupsTest {
 
     @Test
     void whatPassesIsTriedThreeTimes() throws Exception {
-        accounts.faults.addAll(Collections.nCopies(2, new TransferFault(true, "it stopped")));
+        accounts.faults.addAll(Collections.nCopies(2, new TransferException(true, "it stopped")));
         assertThat(take()).isInstanceOf(Outcome.Made.class);
         assertThat(accounts.snapshots).isEqualTo(3);
     }
 
     @Test
     void theFourthTryIsNotMade() throws Exception {
-        accounts.faults.addAll(Collections.nCopies(3, new TransferFault(true, "it stopped")));
+        accounts.faults.addAll(Collections.nCopies(3, new TransferException(true, "it stopped")));
 
         assertThat(take()).isEqualTo(new Outcome.Failed("it stopped"));
         assertThat(accounts.snapshots).isEqualTo(3);
@@ -105,7 +105,7 @@ class StreamBackupsTest {
 
     @Test
     void whatDoesNotPassIsNotTriedAgain() throws Exception {
-        accounts.faults.add(new TransferFault(false, "400/10052 storage exceeded"));
+        accounts.faults.add(new TransferException(false, "400/10052 storage exceeded"));
 
         assertThat(take()).isEqualTo(new Outcome.Failed("400/10052 storage exceeded"));
         assertThat(accounts.snapshots).isEqualTo(1);
@@ -126,7 +126,7 @@ class StreamBackupsTest {
     void aDiskThatIsFullEndsTheBackup() {
         accounts.faults.add(new IOException("no space left on device"));
 
-        assertThatThrownBy(this::take).isInstanceOf(BackupFault.class);
+        assertThatThrownBy(this::take).isInstanceOf(BackupException.class);
     }
 
     @Test
@@ -151,7 +151,7 @@ class StreamBackupsTest {
                 "{\"error\":{\"code\":500,\"err_code\":10062,\"description\":\"could not be restored\"}}";
 
         assertThatThrownBy(() -> stored().check().restore(accounts.transfer("APP"), java.util.List.of(), 0, n -> {}))
-                .isInstanceOf(TransferFault.class)
+                .isInstanceOf(TransferException.class)
                 .hasMessage("500/10062 could not be restored");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.Topologies;
-import io.stretchc.application.plan.ForeseenNights;
+import io.stretchc.application.plan.RecoveryPreviews;
 import io.stretchc.change.survival.AfterLoss;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
@@ -18,7 +18,7 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.imported.ServerConf;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -282,11 +282,11 @@ class TopologyComparisonTest {
 
     /** Its value is a list without an end. */
     @Test
-    void aVariableThatNoServerReadsIsNamedAndTheRestIsCompared() throws ConfFault {
+    void aVariableThatNoServerReadsIsNamedAndTheRestIsCompared() throws ConfException {
         var comparison = new TopologyComparison(
                 new ConfigCompiler(Topologies.templates()),
                 Diffs.RELOADS,
-                ForeseenNights::survival,
+                RecoveryPreviews::survival,
                 variable -> "[hunter2");
         ClusterSnapshot seen = World.healthy().look();
         ServerConf running = ServerConf.of("us_1.conf", ConfReader.plain().read("us_1.conf", "server_name: us_1"));
@@ -297,7 +297,7 @@ class TopologyComparisonTest {
                 null,
                 World.TOPOLOGY,
                 World.TOPOLOGY.backbone().version(),
-                ForeseenNights.survival(World.TOPOLOGY, seen));
+                RecoveryPreviews.survival(World.TOPOLOGY, seen));
 
         assertThat(List.of(ofFile, ofSnapshot)).allSatisfy(diff -> {
             assertThat(diff.servers()).isNotEmpty();
@@ -320,7 +320,7 @@ class TopologyComparisonTest {
                 .orElseThrow();
         String one = last.replace("us_3", "us_7").replaceAll("(\\d)2(\\d\\d)", "$13$2");
         var comparison = new TopologyComparison(
-                new ConfigCompiler(Topologies.templates()), Diffs.RELOADS, ForeseenNights::survival, v -> "secret");
+                new ConfigCompiler(Topologies.templates()), Diffs.RELOADS, RecoveryPreviews::survival, v -> "secret");
 
         assertThat(comparison.servers(
                         reporting(Topologies.STRETCH),
@@ -371,7 +371,7 @@ class TopologyComparisonTest {
     private static String told(String text, String accounts) {
         try {
             return new ObjectMapper().writeValueAsString(new ConfReader(n -> accounts, v -> "secret").read("", text));
-        } catch (ConfFault | JsonProcessingException e) {
+        } catch (ConfException | JsonProcessingException e) {
             throw new AssertionError(e);
         }
     }
@@ -390,7 +390,7 @@ class TopologyComparisonTest {
                         World.TOPOLOGY,
                         World.TOPOLOGY,
                         World.TOPOLOGY.backbone().version(),
-                        ForeseenNights.survival(World.TOPOLOGY, seen));
+                        RecoveryPreviews.survival(World.TOPOLOGY, seen));
 
         assertThat(diff.servers())
                 .filteredOn(s -> s.effect() != ServerChange.Effect.NONE)
@@ -408,7 +408,7 @@ class TopologyComparisonTest {
         ClusterSnapshot seen = world.look();
 
         TopologyDiff diff = Diffs.comparison()
-                .of(seen, World.TOPOLOGY, World.TOPOLOGY, declared, ForeseenNights.survival(World.TOPOLOGY, seen));
+                .of(seen, World.TOPOLOGY, World.TOPOLOGY, declared, RecoveryPreviews.survival(World.TOPOLOGY, seen));
 
         assertThat(diff.servers())
                 .filteredOn(s -> s.effect() != ServerChange.Effect.NONE)

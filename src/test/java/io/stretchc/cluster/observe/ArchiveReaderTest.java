@@ -7,7 +7,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Fault;
+import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerName;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -67,7 +67,7 @@ final class ArchiveReaderTest {
                 new Path[] {cut, text, empty, odd, json, bare, nonsense, directory, directory.resolve("none")}) {
             assertThatThrownBy(() -> ArchiveReader.read(file, Expected.NOTHING))
                     .as(file.toString())
-                    .isInstanceOf(Fault.class)
+                    .isInstanceOf(StretchcException.class)
                     .message()
                     .matches("(The|There)[^\\n]*\\.");
         }

@@ -238,7 +238,7 @@ final class ObserverTest {
                 return new Reply.TimedOut();
             }
         };
-        var observer = new Observer(world, new TreeMap<>(Map.of("APP", silent)), Patience.USUAL, now::get);
+        var observer = new Observer(world, new TreeMap<>(Map.of("APP", silent)), Timeouts.USUAL, now::get);
 
         observer.observe(Expected.NOTHING);
         observer.observe(Expected.NOTHING);
@@ -516,7 +516,7 @@ final class ObserverTest {
         ClusterSnapshot behind = Snapshots.of(new Arriving(new AtomicInteger(), 10));
 
         ClusterSnapshot polled = new Observer(
-                        new Arriving(new AtomicInteger(), 25), new TreeMap<>(), Patience.USUAL, InstantSource.system())
+                        new Arriving(new AtomicInteger(), 25), new TreeMap<>(), Timeouts.USUAL, InstantSource.system())
                 .withoutConfigurations()
                 .observe(Expected.NOTHING);
 

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 
 /** Observes a cluster whose answers a test provides. */
 public final class Snapshots {
-    private static final Patience SHORT =
-            new Patience(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofSeconds(5), Duration.ofSeconds(5), 2);
+    private static final Timeouts SHORT =
+            new Timeouts(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofSeconds(5), Duration.ofSeconds(5), 2);
 
     private Snapshots() {}
 

@@ -10,7 +10,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -42,7 +42,7 @@ final class InvariantsTest {
 
     private static List<Finding> judge(
             World world, @Nullable ClusterSnapshot earlier, @Nullable ClusterSnapshot since) {
-        return Invariants.judge(new Evidence(World.TOPOLOGY, world.look(), earlier, since, Configurations.UNKNOWN));
+        return Invariants.judge(new CheckContext(World.TOPOLOGY, world.look(), earlier, since, Configurations.UNKNOWN));
     }
 
     private static List<String> told(List<Finding> findings, Verdict verdict) {
@@ -79,7 +79,8 @@ final class InvariantsTest {
                 Topologies.resolve(Topologies.STRETCH.replace("defaults:\n", "defaults:\n  jetstream: false\n"));
         World world = World.healthy().leaderless();
 
-        List<Finding> findings = Invariants.judge(new Evidence(core, world.look(), null, null, Configurations.UNKNOWN));
+        List<Finding> findings =
+                Invariants.judge(new CheckContext(core, world.look(), null, null, Configurations.UNKNOWN));
 
         assertThat(findings)
                 .filteredOn(f -> List.of(Invariant.IV101, Invariant.IV102, Invariant.IV103)
@@ -176,9 +177,9 @@ final class InvariantsTest {
     @Test
     void aServerThatWasLostWithOthersKeepsItsHome() {
         World world = World.healthy();
-        ResolvedTopology scattered = LostTogether.in(World.TOPOLOGY, new SiteName("emea_1,us_1"));
+        ResolvedTopology scattered = FailureScope.in(World.TOPOLOGY, new SiteName("emea_1,us_1"));
 
-        assertThat(Invariants.judge(new Evidence(scattered, world.look(), null, null, Configurations.UNKNOWN)))
+        assertThat(Invariants.judge(new CheckContext(scattered, world.look(), null, null, Configurations.UNKNOWN)))
                 .filteredOn(f -> f.invariant() == Invariant.IV208)
                 .extracting(Finding::verdict)
                 .containsOnly(Verdict.HOLDS);
@@ -284,7 +285,7 @@ final class InvariantsTest {
         ClusterSnapshot seen = world.look();
 
         assertThat(told(
-                        Invariants.judge(new Evidence(linked, seen, null, null, Configurations.UNKNOWN)),
+                        Invariants.judge(new CheckContext(linked, seen, null, null, Configurations.UNKNOWN)),
                         Verdict.BROKEN))
                 .filteredOn(t -> t.startsWith("IV404"))
                 .hasSize(linked.leafClusters().size())
@@ -483,8 +484,8 @@ final class InvariantsTest {
         digests.put("servers/us_1.conf", "sha256:2222222222222222");
         digests.remove("servers/us_2.conf");
 
-        List<Finding> findings = Invariants.judge(
-                new Evidence(World.TOPOLOGY, world.look(), null, null, new Configurations(digests, Map.of(), false)));
+        List<Finding> findings = Invariants.judge(new CheckContext(
+                World.TOPOLOGY, world.look(), null, null, new Configurations(digests, Map.of(), false)));
 
         assertThat(told(findings, Verdict.BROKEN))
                 .contains("IV108 server us_1: The server runs the configuration sha256:111111111111, but the compiled"
@@ -509,7 +510,7 @@ final class InvariantsTest {
     }
 
     private static List<Finding> judge(World world, Configurations running) {
-        return Invariants.judge(new Evidence(World.TOPOLOGY, world.look(), null, null, running));
+        return Invariants.judge(new CheckContext(World.TOPOLOGY, world.look(), null, null, running));
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.Resources;
 import io.stretchc.change.diff.ConfComparison;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.imported.HelmChart;
 import io.stretchc.compiler.imported.ServerConf;
@@ -151,7 +151,7 @@ class HelmValuesTest {
                 .allSatisfy(s -> assertThat(s.settings()).as(text).isEmpty());
     }
 
-    private static List<ServerConf> pods(String values, String release) throws ConfFault {
+    private static List<ServerConf> pods(String values, String release) throws ConfException {
         var read = Objects.requireNonNull(YamlReader.read("values.yaml", values).value());
         var chart = new HelmChart(JsonView.of(read.root()), release);
         var pods = new ArrayList<ServerConf>();

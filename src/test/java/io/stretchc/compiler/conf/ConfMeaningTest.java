@@ -30,7 +30,7 @@ class ConfMeaningTest {
                 "cluster { port: 1, routes: [ nats-route://x:y@b:1, nats://a:1 ] }"
                         + "| cluster { listen: 0.0.0.0:1, routes: [ nats://a:1, nats://b:1 ] }",
             })
-    void differentWordsForTheSameAreEqual(String one, String other) throws ConfFault {
+    void differentWordsForTheSameAreEqual(String one, String other) throws ConfException {
         assertThat(meaning(one)).isEqualTo(meaning(other));
     }
 
@@ -45,11 +45,11 @@ class ConfMeaningTest {
                 "jetstream: disabled | jetstream: enabled",
                 "tls { cipher_suites: [ a, b ] } | tls { cipher_suites: [ b, a ] }",
             })
-    void whatAServerTreatsOtherwiseIsNot(String one, String other) throws ConfFault {
+    void whatAServerTreatsOtherwiseIsNot(String one, String other) throws ConfException {
         assertThat(meaning(one)).isNotEqualTo(meaning(other));
     }
 
-    private static ConfBlock meaning(String text) throws ConfFault {
+    private static ConfBlock meaning(String text) throws ConfException {
         return ConfMeaning.of(ConfReader.plain().read("nats.conf", text.replace(", ", "\n")));
     }
 }

@@ -16,7 +16,7 @@ class ConfReaderTest {
             "etc/loop.conf", "include loop2.conf",
             "etc/loop2.conf", "debug: true\ninclude 'loop.conf'");
 
-    private static ConfBlock read(String text) throws ConfFault {
+    private static ConfBlock read(String text) throws ConfException {
         return new ConfReader(FILES::get, Map.of("PORT", "4333", "LOOP", "$LOOP")::get).read("etc/nats.conf", text);
     }
 
@@ -43,7 +43,7 @@ class ConfReaderTest {
                 "$PORT | 4333",
                 "$NONE | $NONE"
             })
-    void aValueHasTheFormThatTheServerGivesIt(String written, String read) throws ConfFault {
+    void aValueHasTheFormThatTheServerGivesIt(String written, String read) throws ConfException {
         assertThat(read("a: " + written).get("a")).hasToString(read);
         assertThat(read("a " + written + " # b").get("a")).hasToString(read);
         assertThat(read("{ \"a\" = " + written + " }").get("a")).hasToString(read);
@@ -52,7 +52,7 @@ class ConfReaderTest {
 
     /** A carriage return ends a line too, and so a comment. */
     @Test
-    void linesEndAsOnAnySystem() throws ConfFault {
+    void linesEndAsOnAnySystem() throws ConfException {
         for (String end : List.of("\n", "\r\n", "\r")) {
             assertThat(read("# a" + end + "b: 1 // c" + end + "d { e: x" + end + "f: 2 }"))
                     .containsEntry("b", 1L)
@@ -61,7 +61,7 @@ class ConfReaderTest {
     }
 
     @Test
-    void aListThatStandsAgainIsTheSameAndIsFollowedByTheRightLine() throws ConfFault {
+    void aListThatStandsAgainIsTheSameAndIsFollowedByTheRightLine() throws ConfException {
         String list = "[\n  a\n  'b'\n]";
 
         ConfBlock block = read("x: " + list + "\ny: " + list + "\nz: [ 'a' ]\nport: 1");
@@ -71,7 +71,7 @@ class ConfReaderTest {
     }
 
     @Test
-    void aVariableIsASettingAroundItOrOneOfTheEnvironment() throws ConfFault {
+    void aVariableIsASettingAroundItOrOneOfTheEnvironment() throws ConfException {
         ConfBlock block = read("WORKER: { publish: x }\nusers: [ { user: w, permissions: $WORKER } ]");
 
         assertThat(block.get("users")).hasToString("[{permissions={publish=x}, user=w}]");
@@ -81,7 +81,7 @@ class ConfReaderTest {
     }
 
     @Test
-    void includedSettingsKeepTheirPlace() throws ConfFault {
+    void includedSettingsKeepTheirPlace() throws ConfException {
         ConfBlock block = read("port: 1\n\ninclude accounts.conf\ncluster { include \"none.conf\" }");
 
         assertThat(block.find("accounts.APP.users.a.password")).hasToString("etc/accounts.conf:1");
@@ -111,13 +111,13 @@ class ConfReaderTest {
                 "include loop.conf | etc/loop2.conf:2: the file `loop.conf` includes itself."
             })
     void whatNoServerReadsIsNamedWithItsLine(String text, String message) {
-        assertThatThrownBy(() -> read(text)).isInstanceOf(ConfFault.class).hasMessage(message);
+        assertThatThrownBy(() -> read(text)).isInstanceOf(ConfException.class).hasMessage(message);
     }
 
     /** nats-server 2.9.25 and 2.15.3 refuse exactly these; with quotes in the value, they read it. */
     @ParameterizedTest
     @CsvSource({"[hunter2, true", "hunter2 x, true", "{, true", "$PW, true", "'\"hunter2 x\"', false", "'', false"})
-    void aVariableThatNoServerReadsIsNamedWithoutItsValue(String value, boolean broken) throws ConfFault {
+    void aVariableThatNoServerReadsIsNamedWithoutItsValue(String value, boolean broken) throws ConfException {
         var reader = new ConfReader(FILES::get, Map.of("PW", value)::get);
 
         ConfBlock block = reader.read("etc/nats.conf", "port: 1\npassword: $PW\nuser: u");
@@ -133,7 +133,7 @@ class ConfReaderTest {
     }
 
     @Test
-    void onlyInsideABlockAValueMayBeginOnTheNextLine() throws ConfFault {
+    void onlyInsideABlockAValueMayBeginOnTheNextLine() throws ConfException {
         assertThat(read("a {\n b:\n 1 }").block("a")).containsEntry("b", 1L);
         assertThatThrownBy(() -> read("\na:\n 1"))
                 .hasMessage("etc/nats.conf:2: the value of `a` must begin on the same line.");
@@ -143,7 +143,7 @@ class ConfReaderTest {
     void aThousandOpenBracketsAreRefused() {
         for (String open : List.of("{ a ", "[")) {
             assertThatThrownBy(() -> read("a: " + open.repeat(100_000)))
-                    .isInstanceOf(ConfFault.class)
+                    .isInstanceOf(ConfException.class)
                     .hasMessageContaining("nested deeper than 100");
         }
     }

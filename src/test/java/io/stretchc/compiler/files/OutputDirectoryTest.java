@@ -106,7 +106,7 @@ class OutputDirectoryTest {
 
         assertThatThrownBy(() -> compile("a", "2\n", "b", "1\n"))
                 .isInstanceOfSatisfying(
-                        OutputFault.class, e -> assertThat(e.code()).isEqualTo(Code.FS104))
+                        OutputException.class, e -> assertThat(e.code()).isEqualTo(Code.FS104))
                 .hasMessageContaining(root.resolve("b").toString());
         assertThat(tree()).containsEntry("a", "1\n").containsEntry("b", text);
     }
@@ -175,7 +175,7 @@ class OutputDirectoryTest {
 
         assertThatThrownBy(() -> compile("a", "1\n"))
                 .isInstanceOfSatisfying(
-                        OutputFault.class, e -> assertThat(e.code()).isEqualTo(Code.FS101))
+                        OutputException.class, e -> assertThat(e.code()).isEqualTo(Code.FS101))
                 .hasMessageContaining("damaged");
         assertThat(root.resolve("a")).doesNotExist();
     }
@@ -196,7 +196,7 @@ class OutputDirectoryTest {
         compile("a", "1\n");
 
         assertThatThrownBy(() -> new OutputDirectory(root, "other.yaml").changes(files("b", "1\n"), true))
-                .isInstanceOfSatisfying(OutputFault.class, e -> {
+                .isInstanceOfSatisfying(OutputException.class, e -> {
                     assertThat(e.code()).isEqualTo(Code.FS102);
                     assertThat(e.fix()).contains("--out");
                 })
@@ -209,7 +209,7 @@ class OutputDirectoryTest {
         Files.createDirectories(root.resolve("b/c"));
 
         assertThatThrownBy(() -> compile("a", "1\n", "b", "1\n"))
-                .isInstanceOf(OutputFault.class)
+                .isInstanceOf(OutputException.class)
                 .hasMessageContaining("is a directory");
         assertThat(tree()).isEmpty();
     }
@@ -220,7 +220,7 @@ class OutputDirectoryTest {
         Files.writeString(root.resolve("servers"), "mine");
 
         assertThatThrownBy(() -> compile("a", "1\n", "servers/us_1.conf", "1\n"))
-                .isInstanceOf(OutputFault.class)
+                .isInstanceOf(OutputException.class)
                 .hasMessageContaining("servers is not a directory");
         assertThat(tree()).containsOnlyKeys("servers");
     }
@@ -234,7 +234,7 @@ class OutputDirectoryTest {
         SortedMap<String, String> before = tree();
 
         assertThatThrownBy(() -> new OutputDirectory(root, "t.yaml").apply(changes))
-                .isInstanceOf(OutputFault.class);
+                .isInstanceOf(OutputException.class);
         assertThat(tree()).isEqualTo(before);
     }
 
@@ -244,7 +244,7 @@ class OutputDirectoryTest {
         Files.writeString(root, "mine");
 
         assertThatThrownBy(() -> compile("a", "1\n"))
-                .isInstanceOf(OutputFault.class)
+                .isInstanceOf(OutputException.class)
                 .hasMessageContaining("not a directory");
     }
 
@@ -285,7 +285,7 @@ class OutputDirectoryTest {
 
         assertThatThrownBy(() -> compile("servers/us_1.conf", "1\n"))
                 .isInstanceOfSatisfying(
-                        OutputFault.class, e -> assertThat(e.fix()).contains("--out"))
+                        OutputException.class, e -> assertThat(e.fix()).contains("--out"))
                 .hasMessageContaining("symbolic link");
         assertThat(elsewhere).isEmptyDirectory();
     }
@@ -298,7 +298,7 @@ class OutputDirectoryTest {
 
         assertThatThrownBy(() -> new OutputDirectory(root, "t.yaml")
                         .apply(List.of(new Change("servers/us_1.conf", Kind.REMOVE, "1\n", ""))))
-                .isInstanceOf(OutputFault.class);
+                .isInstanceOf(OutputException.class);
         compile("a", "1\n");
 
         assertThat(elsewhere.resolve("servers/us_1.conf")).hasContent("1\n");
@@ -309,7 +309,7 @@ class OutputDirectoryTest {
         Files.createDirectories(dir.resolve("out"));
         Files.createSymbolicLink(root, elsewhere);
 
-        assertThatThrownBy(() -> compile("a", "1\n")).isInstanceOf(OutputFault.class);
+        assertThatThrownBy(() -> compile("a", "1\n")).isInstanceOf(OutputException.class);
         assertThat(elsewhere).isEmptyDirectory();
     }
 
@@ -353,11 +353,11 @@ class OutputDirectoryTest {
         return org.assertj.core.groups.Tuple.tuple(values);
     }
 
-    private void compile(String... files) throws OutputFault {
+    private void compile(String... files) throws OutputException {
         new OutputDirectory(root, "t.yaml").apply(changes(files));
     }
 
-    private List<Change> changes(String... files) throws OutputFault {
+    private List<Change> changes(String... files) throws OutputException {
         return new OutputDirectory(root, "t.yaml").changes(files(files), true);
     }
 

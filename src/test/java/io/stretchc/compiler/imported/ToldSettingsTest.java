@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfMeaning;
 import io.stretchc.compiler.conf.ConfReader;
 import java.util.List;
@@ -41,7 +41,7 @@ class ToldSettingsTest {
                 "listen: 10.0.0.1:4222; http: 10.0.0.1:8222 | listen: 10.0.0.2:4222; http: 10.0.0.1:8222 | listen changed"
             })
     void addressesAreComparedAsAServerReportsThem(String reported, String compiled, @Nullable String difference)
-            throws ConfFault {
+            throws ConfException {
         ConfBlock told = read(reported);
         ConfBlock configuration = read(compiled);
 
@@ -60,7 +60,7 @@ class ToldSettingsTest {
                 "domain: hub, unique_tag: u, sync_interval: 2m | domain: hub, sync_interval: 2m | jetstream.unique_tag removed"
             })
     void theUniqueTagIsComparedWhereServersReportIt(String reported, String compiled, @Nullable String difference)
-            throws ConfFault {
+            throws ConfException {
         String block = "listen: 10.0.0.1:4222; jetstream { %s }";
         addressesAreComparedAsAServerReportsThem(block.formatted(reported), block.formatted(compiled), difference);
     }
@@ -77,14 +77,14 @@ class ToldSettingsTest {
                 "server_name: a | accounts { A {} } |"
             })
     void accountsAreComparedByTheirNames(String reported, String compiled, @Nullable String difference)
-            throws ConfFault {
+            throws ConfException {
         addressesAreComparedAsAServerReportsThem(
                 reported.contains("accounts") ? "server_name: a; " + reported : reported,
                 "server_name: a; " + compiled,
                 difference);
     }
 
-    private static ConfBlock read(String text) throws ConfFault {
+    private static ConfBlock read(String text) throws ConfException {
         return ConfMeaning.of(ConfReader.plain().read("nats.conf", text));
     }
 }

@@ -11,7 +11,7 @@ import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfFault;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfMeaning;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -477,7 +477,7 @@ class TopologyImportTest {
                 .collect(Collectors.joining(", ", "{ ", " }"));
     }
 
-    private static void givesBack(String topology) throws ConfFault {
+    private static void givesBack(String topology) throws ConfException {
         Map<String, List<ServerConf>> clusters = servers(Topologies.compile(topology));
         assertThat(clusters).isNotEmpty();
         for (List<ServerConf> servers : clusters.values()) {
@@ -534,7 +534,7 @@ class TopologyImportTest {
     }
 
     /** The running servers of each cluster without remotes to another one: these have a place in the topology of that. */
-    private static Map<String, List<ServerConf>> servers(SortedMap<String, String> files) throws ConfFault {
+    private static Map<String, List<ServerConf>> servers(SortedMap<String, String> files) throws ConfException {
         var clusters = new TreeMap<String, List<ServerConf>>();
         var reader = new ConfReader(path -> files.get(Path.of(path).normalize().toString()), variable -> null);
         for (Map.Entry<String, String> file : files.entrySet()) {
@@ -548,7 +548,7 @@ class TopologyImportTest {
         return clusters;
     }
 
-    private static List<ServerConf> servers(String... texts) throws ConfFault {
+    private static List<ServerConf> servers(String... texts) throws ConfException {
         var servers = new ArrayList<ServerConf>();
         for (int i = 0; i < texts.length; i++) {
             String file = "n" + (i + 1) + ".conf";

@@ -34,7 +34,7 @@ class BinaryFinderIT {
         environment.put("STRETCHC_CACHE", cache.toString());
     }
 
-    private BinaryFinder finder() throws BinaryFault {
+    private BinaryFinder finder() throws BinaryException {
         return new BinaryFinder(
                 environment,
                 line -> {
@@ -84,8 +84,8 @@ class BinaryFinderIT {
     @Test
     void saysInOneErrorWhyAVersionThatNeverWasCannotBeHad() throws Exception {
         BinaryFinder finder = finder();
-        BinaryFault fault = org.assertj.core.api.Assertions.catchThrowableOfType(
-                BinaryFault.class, () -> finder.fetch(WantedVersion.exactly(new ServerVersion(2, 15, 999))));
+        BinaryException fault = org.assertj.core.api.Assertions.catchThrowableOfType(
+                BinaryException.class, () -> finder.fetch(WantedVersion.exactly(new ServerVersion(2, 15, 999))));
 
         assertThat(fault.getMessage()
                         .lines()

@@ -44,7 +44,7 @@ class BinaryFinderTest {
         environment.put("STRETCHC_CACHE", cache.toString());
     }
 
-    private BinaryFinder finder(FixedSource... sources) throws BinaryFault {
+    private BinaryFinder finder(FixedSource... sources) throws BinaryException {
         Map<SourceName, BinarySource> byName = Stream.of(sources).collect(Collectors.toMap(FixedSource::name, s -> s));
         return new BinaryFinder(environment, progress::add, CLOCK, byName, Duration.ofMinutes(2));
     }
@@ -135,7 +135,7 @@ class BinaryFinderTest {
         environment.put("STRETCHC_NATS_SERVER", good + File.pathSeparator + directory.resolve("gone"));
 
         assertThatThrownBy(() -> finder().find(wanted("2.10.27")))
-                .isInstanceOf(BinaryFault.class)
+                .isInstanceOf(BinaryException.class)
                 .hasMessageStartingWith("The nats-server binary `" + directory.resolve("gone")
                         + "`, named by STRETCHC_NATS_SERVER, cannot be used: there is no such file.");
     }
@@ -152,7 +152,7 @@ class BinaryFinderTest {
         assertThatThrownBy(() -> named(other)).hasMessageContaining("`something else 2.10.27`");
     }
 
-    private void named(Path path) throws BinaryFault {
+    private void named(Path path) throws BinaryException {
         environment.put("STRETCHC_NATS_SERVER", path.toString());
         finder().find(wanted("2.10.27"));
     }
@@ -221,8 +221,8 @@ class BinaryFinderTest {
 
     @Test
     void doesNotKeepWhatIsOfAnotherVersion() throws Exception {
-        BinaryFault fault = catchThrowableOfType(
-                BinaryFault.class,
+        BinaryException fault = catchThrowableOfType(
+                BinaryException.class,
                 () -> finder(FixedSource.giving(SourceName.GO, "2.12.14")).fetch(wanted("2.12.15")));
 
         assertThat(fault.getMessage().lines()).contains("  go install: the file that it gave is 2.12.14, not 2.12.15");
@@ -235,8 +235,8 @@ class BinaryFinderTest {
     void namesEveryReasonAndHowToProvideOneByHand() {
         Script.server(bin.resolve("nats-server"), "2.10.27");
 
-        BinaryFault fault = catchThrowableOfType(
-                BinaryFault.class,
+        BinaryException fault = catchThrowableOfType(
+                BinaryException.class,
                 () -> finder(
                                 FixedSource.refusing(SourceName.RELEASE, "not reachable"),
                                 FixedSource.refusing(SourceName.GO, "there is no `go` on PATH"))
@@ -259,8 +259,8 @@ class BinaryFinderTest {
     void asksForAReleaseWhenALineIsNotThere() {
         var source = FixedSource.giving(SourceName.GO, "2.12.0");
 
-        BinaryFault fault =
-                catchThrowableOfType(BinaryFault.class, () -> finder(source).fetch(wanted("2.12")));
+        BinaryException fault =
+                catchThrowableOfType(BinaryException.class, () -> finder(source).fetch(wanted("2.12")));
 
         assertThat(fault.getMessage().lines())
                 .containsExactly(
@@ -318,7 +318,7 @@ class BinaryFinderTest {
             fetched.add(CompletableFuture.supplyAsync(() -> {
                 try {
                     return own.fetch(wanted("2.12.15")).executable();
-                } catch (BinaryFault e) {
+                } catch (BinaryException e) {
                     throw new IllegalStateException(e);
                 }
             }));
@@ -332,8 +332,8 @@ class BinaryFinderTest {
     void aCacheThatCannotBeWrittenIsAnErrorWithAWayOut() throws Exception {
         Files.writeString(cache, "a file, not a directory");
 
-        BinaryFault fault = catchThrowableOfType(
-                BinaryFault.class,
+        BinaryException fault = catchThrowableOfType(
+                BinaryException.class,
                 () -> finder(FixedSource.giving(SourceName.GO, "2.12.15")).fetch(wanted("2.12.15")));
 
         assertThat(fault).hasMessageStartingWith("The cache of nats-server binaries, " + cache);

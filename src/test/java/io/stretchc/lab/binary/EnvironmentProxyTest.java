@@ -40,11 +40,11 @@ class EnvironmentProxyTest {
     @ValueSource(strings = {"socks5://me:hunter2@proxy.invalid", "http://me:hunter2 @proxy.invalid"})
     void anUnusableProxyIsNeitherBypassedNorQuoted(String address) {
         assertThatThrownBy(() -> select(Map.of("https_proxy", address)))
-                .isInstanceOf(SourceFault.class)
+                .isInstanceOf(BinarySourceException.class)
                 .hasMessageNotContaining("hunter2");
     }
 
-    private static Proxy select(Map<String, String> environment) throws SourceFault {
+    private static Proxy select(Map<String, String> environment) throws BinarySourceException {
         HttpClient.Builder client = HttpClient.newBuilder();
         EnvironmentProxy.configure(client, environment);
         return client.build()

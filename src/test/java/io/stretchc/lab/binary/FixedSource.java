@@ -17,13 +17,13 @@ record FixedSource(SourceName name, String version, String reason, AtomicInteger
     }
 
     @Override
-    public Path get(ServerVersion wanted, Path work) throws SourceFault {
+    public Path get(ServerVersion wanted, Path work) throws BinarySourceException {
         asked.incrementAndGet();
         if (reason.equals(WRONG_CHECKSUM)) {
-            throw new ChecksumFault(reason);
+            throw new ChecksumException(reason);
         }
         if (!reason.isEmpty()) {
-            throw new SourceFault(reason);
+            throw new BinarySourceException(reason);
         }
         return Script.server(work.resolve("given"), version);
     }

@@ -40,7 +40,7 @@ class GoSourceTest {
         Script.write(directory.resolve("go"), "echo 'go: unknown revision v2.12.15' >&2; exit 1");
 
         assertThatThrownBy(() -> source().get(VERSION, directory))
-                .isInstanceOf(SourceFault.class)
+                .isInstanceOf(BinarySourceException.class)
                 .hasMessage("go: unknown revision v2.12.15");
     }
 

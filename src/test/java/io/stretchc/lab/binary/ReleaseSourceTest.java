@@ -140,7 +140,7 @@ class ReleaseSourceTest {
         sums("0".repeat(64) + "  " + STEM + ".tar.gz\n");
 
         assertThatThrownBy(() -> get(""))
-                .isInstanceOf(ChecksumFault.class)
+                .isInstanceOf(ChecksumException.class)
                 .hasMessageContaining("SHA256SUMS of the release says " + "0".repeat(64));
         assertThat(work.resolve("nats-server")).doesNotExist();
     }
@@ -172,7 +172,7 @@ class ReleaseSourceTest {
         }
         var address = URI.create("http://127.0.0.1:" + port + "/");
         assertThatThrownBy(() -> download(address, LONG, 10))
-                .isInstanceOf(SourceFault.class)
+                .isInstanceOf(BinarySourceException.class)
                 .hasMessageStartingWith("not reachable (");
     }
 
@@ -194,7 +194,7 @@ class ReleaseSourceTest {
         });
     }
 
-    private void download(URI address, Duration limit, long most) throws SourceFault, IOException {
+    private void download(URI address, Duration limit, long most) throws BinarySourceException, IOException {
         new Download(Map.of()).to(work.resolve("file"), address, limit, most);
     }
 

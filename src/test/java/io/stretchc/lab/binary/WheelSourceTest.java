@@ -44,7 +44,7 @@ class WheelSourceTest {
         String record = EXECUTABLE + ",sha256=" + digest("program") + ",7\n";
 
         assertThatThrownBy(() -> unpack("PROGRAM", record))
-                .isInstanceOf(SourceFault.class)
+                .isInstanceOf(BinarySourceException.class)
                 .hasMessageContaining("but the wheel's RECORD says");
     }
 
@@ -65,7 +65,7 @@ class WheelSourceTest {
     void refusesWhatIsNoWheel() throws Exception {
         Path text = Files.writeString(directory.resolve("w.whl"), "text");
         assertThatThrownBy(() -> WheelSource.unpack(text, directory.resolve("x")))
-                .isInstanceOf(SourceFault.class)
+                .isInstanceOf(BinarySourceException.class)
                 .hasMessageStartingWith("the wheel cannot be unpacked: ");
 
         Path bare = Zips.write(directory.resolve("w.whl"), EXECUTABLE, "program");

@@ -8,7 +8,7 @@ import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.Counted;
 import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
-import io.stretchc.lab.ledger.LedgerFault;
+import io.stretchc.lab.ledger.LedgerException;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.lab.ledger.Payload;
 import io.stretchc.lab.ledger.Readback;
@@ -108,14 +108,14 @@ class LedgerCodecTest {
         lines[3] = line;
 
         assertThatThrownBy(() -> read(String.join("\n", lines)))
-                .isInstanceOf(LedgerFault.class)
+                .isInstanceOf(LedgerException.class)
                 .hasMessageStartingWith("Line 4 ");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "no ledger", "{\"entry\":\"end\",\"at\":1}\n", "{\"entry\":\"header\"}\n"})
     void saysWhatIsNoLedger(String text) {
-        assertThatThrownBy(() -> read(text)).isInstanceOf(LedgerFault.class);
+        assertThatThrownBy(() -> read(text)).isInstanceOf(LedgerException.class);
     }
 
     /** A third of the entries are attempts; the whole must be read and audited in little memory. */
@@ -145,7 +145,7 @@ class LedgerCodecTest {
         return String.join("\n", lines) + "\n";
     }
 
-    private LedgerIndex read(String text) throws LedgerFault, IOException {
+    private LedgerIndex read(String text) throws LedgerException, IOException {
         return codec.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
     }
 

@@ -15,14 +15,14 @@ class AuditPropertyTest {
     private static final int RUNS = 400;
 
     @Test
-    void findsExactlyWhatWasPlanted() throws LedgerFault {
+    void findsExactlyWhatWasPlanted() throws LedgerException {
         long seed = Long.getLong("seed", System.nanoTime());
         for (int i = 0; i < RUNS; i++) {
             check(seed + i);
         }
     }
 
-    private static void check(long seed) throws LedgerFault {
+    private static void check(long seed) throws LedgerException {
         var random = new Random(seed);
         var run = new Ledgers(StreamKind.LOG);
         var stored = new ArrayList<String>();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** What was planted is found, and nothing else. */
 class AuditTest {
     @Test
-    void findsNothingInACleanRun() throws LedgerFault {
+    void findsNothingInACleanRun() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG)
                 .acked("w1", 1, 50)
                 .acked("w2", 1, 50)
@@ -29,7 +29,7 @@ class AuditTest {
     }
 
     @Test
-    void findsALostBeginningOfALogThatBeganAnew() throws LedgerFault {
+    void findsALostBeginningOfALogThatBeganAnew() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG)
                 .acked("w1", 1, 10)
                 .acked("w2", 1, 5)
@@ -48,14 +48,14 @@ class AuditTest {
     }
 
     @Test
-    void findsEverythingLostWhenTheStreamIsEmpty() throws LedgerFault {
+    void findsEverythingLostWhenTheStreamIsEmpty() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 10).end();
 
         assertLost(run.audit(run.copy("us_1")), Loss.PREFIX, "w1:1-10");
     }
 
     @Test
-    void findsAHole() throws LedgerFault {
+    void findsAHole() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 10).end();
 
         StreamAudit s = run.audit(run.copy("us_1", "w1:1-4", "w1:6-10"));
@@ -65,7 +65,7 @@ class AuditTest {
     }
 
     @Test
-    void findsALostEnd() throws LedgerFault {
+    void findsALostEnd() throws LedgerException {
         var run =
                 new Ledgers(StreamKind.LOG).acked("w1", 1, 10).acked("w2", 1, 3).end();
 
@@ -73,7 +73,7 @@ class AuditTest {
     }
 
     @Test
-    void findsAMessageThatIsStoredTwice() throws LedgerFault {
+    void findsAMessageThatIsStoredTwice() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 10).end();
 
         StreamAudit s = run.audit(run.copy("us_1", "w1:1-10", "w1:7"));
@@ -84,7 +84,7 @@ class AuditTest {
     }
 
     @Test
-    void findsCopiesThatContradictTheLeader() throws LedgerFault {
+    void findsCopiesThatContradictTheLeader() throws LedgerException {
         var run =
                 new Ledgers(StreamKind.LOG).acked("w1", 1, 4).acked("w2", 1, 4).end();
 
@@ -101,7 +101,7 @@ class AuditTest {
 
     /** The leader was read before they arrived. */
     @Test
-    void messagesThatOthersGoOnSendingAreNoDivergence() throws LedgerFault {
+    void messagesThatOthersGoOnSendingAreNoDivergence() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4).end();
         Readback later = run.copy("us_2", "w1:1-4");
         later.add(5, "", "hello");
@@ -114,7 +114,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallACopyDivergedThatIsOnlyBehind() throws LedgerFault {
+    void doesNotCallACopyDivergedThatIsOnlyBehind() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 10).end();
 
         StreamAudit s = run.audit(run.copy("us_1", "w1:1-10"), run.copy("us_2", "w1:1-6"));
@@ -124,7 +124,7 @@ class AuditTest {
     }
 
     @Test
-    void findsAMessageThatNobodySent() throws LedgerFault {
+    void findsAMessageThatNobodySent() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 3).end();
 
         StreamAudit s = run.audit(run.copy("us_1", "w1:1-3", "w1:99", "w9:1"));
@@ -134,7 +134,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallAMessageUnexpectedThatWasSentAfterTheLedgerWasCutOff() throws LedgerFault {
+    void doesNotCallAMessageUnexpectedThatWasSentAfterTheLedgerWasCutOff() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 3);
 
         StreamAudit s = run.audit(run.copy("us_1", "w1:1-5"));
@@ -145,7 +145,7 @@ class AuditTest {
     }
 
     @Test
-    void tellsRecoveredFromUnknownAndRefused() throws LedgerFault {
+    void tellsRecoveredFromUnknownAndRefused() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 3);
         run.attempt("w1", 4).timeout("w1", 4);
         run.attempt("w1", 5).timeout("w1", 5);
@@ -162,7 +162,7 @@ class AuditTest {
     }
 
     @Test
-    void findsAnAckFloorThatWentBack() throws LedgerFault {
+    void findsAnAckFloorThatWentBack() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 9);
         run.book.add(new LedgerEntry.Floor(1, Ledgers.STREAM, "LOAD", 5));
         run.book.add(new LedgerEntry.Floor(2, Ledgers.STREAM, "LOAD", 3));
@@ -179,7 +179,7 @@ class AuditTest {
     }
 
     @Test
-    void measuresTheLongestTimeWithoutAnAck() throws LedgerFault {
+    void measuresTheLongestTimeWithoutAnAck() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG)
                 .acked("w1", 1, 10)
                 .attempt("w1", 11)
@@ -193,7 +193,7 @@ class AuditTest {
     }
 
     @Test
-    void measuresASilenceThatNeverEnded() throws LedgerFault {
+    void measuresASilenceThatNeverEnded() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG)
                 .acked("w1", 1, 10)
                 .pause(5000)
@@ -205,7 +205,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallOverwrittenValuesLost() throws LedgerFault {
+    void doesNotCallOverwrittenValuesLost() throws LedgerException {
         var run = new Ledgers(StreamKind.LATEST).acked("w1", 1, 10).end();
 
         StreamAudit kept = run.audit(run.copy("us_1", 7, "w1:7-10"));
@@ -218,7 +218,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallAValueLostThatAnOlderOneReplacedByComingLate() throws LedgerFault {
+    void doesNotCallAValueLostThatAnOlderOneReplacedByComingLate() throws LedgerException {
         var run = new Ledgers(StreamKind.LATEST)
                 .attempt("w1", 1)
                 .timeout("w1", 1)
@@ -233,7 +233,7 @@ class AuditTest {
     }
 
     @Test
-    void countsWhatAConsumerTookFromAQueueAsRead() throws LedgerFault {
+    void countsWhatAConsumerTookFromAQueueAsRead() throws LedgerException {
         var run = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
         run.book.add(new LedgerEntry.Taken(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
         run.book.add(new LedgerEntry.Taken(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
@@ -249,7 +249,7 @@ class AuditTest {
     }
 
     @Test
-    void callsNothingLostThatWasReplacedOrTakenAfterTheLedgerWasCutOff() throws LedgerFault {
+    void callsNothingLostThatWasReplacedOrTakenAfterTheLedgerWasCutOff() throws LedgerException {
         var values = new Ledgers(StreamKind.LATEST).acked("w1", 1, 10);
         StreamAudit latest = values.audit(values.copy("us_1", 13, "w1:13-16"));
         assertThat(latest.lostMessages()).isZero();
@@ -263,7 +263,7 @@ class AuditTest {
     }
 
     @Test
-    void provesALossInSpiteOfACutOff() throws LedgerFault {
+    void provesALossInSpiteOfACutOff() throws LedgerException {
         var values = new Ledgers(StreamKind.LATEST).acked("w1", 1, 10);
         assertLost(values.audit(values.copy("us_1", 6, "w1:6-9")), Loss.POSTFIX, "w1:10");
 
@@ -275,7 +275,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallValuesLostThatSomebodyElseReplaced() throws LedgerFault {
+    void doesNotCallValuesLostThatSomebodyElseReplaced() throws LedgerException {
         var run = new Ledgers(StreamKind.LATEST).acked("w1", 1, 8).end();
         Readback copy = run.copy("us_1", 5, "w1:5-6");
         copy.add(9, "$KV.LOAD.w1-3", new Payload("run2", "w1", 3).text());
@@ -296,7 +296,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallLostWhatIsTakenFromAQueueAfterTheLoad() throws LedgerFault {
+    void doesNotCallLostWhatIsTakenFromAQueueAfterTheLoad() throws LedgerException {
         var run = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
         run.book.add(new LedgerEntry.Floor(9, Ledgers.STREAM, "LOAD", 2));
         run.end();
@@ -308,7 +308,7 @@ class AuditTest {
     }
 
     @Test
-    void saysWhenNothingOfTheLoadIsHere() throws LedgerFault {
+    void saysWhenNothingOfTheLoadIsHere() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4).end();
 
         AuditReport gone = run.report(Readback.gone(run.book), Map.of());
@@ -331,7 +331,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallLostWhatLimitsMayHaveDropped() throws LedgerFault {
+    void doesNotCallLostWhatLimitsMayHaveDropped() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG, true).acked("w1", 1, 10).end();
 
         StreamAudit s = run.audit(run.copy("us_1", 4, "w1:4-8", "w1:10"));
@@ -343,7 +343,7 @@ class AuditTest {
     }
 
     @Test
-    void judgesNothingOfAStreamThatCannotBeRead() throws LedgerFault {
+    void judgesNothingOfAStreamThatCannotBeRead() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4).end();
 
         AuditReport report = run.report(null, Map.of());
@@ -353,11 +353,11 @@ class AuditTest {
     }
 
     @Test
-    void refusesALedgerThatContradictsItself() throws LedgerFault {
+    void refusesALedgerThatContradictsItself() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4);
 
         assertThatThrownBy(() -> run.book.add(new LedgerEntry.Attempt(1, "w1", 6)))
-                .isInstanceOf(LedgerFault.class)
+                .isInstanceOf(LedgerException.class)
                 .hasMessageContaining("has no message 6 yet");
         assertThatThrownBy(() -> run.book.add(new LedgerEntry.Ack(1, "w7", 1, Ledgers.STREAM, 1, false)))
                 .hasMessageContaining("no writer w7");

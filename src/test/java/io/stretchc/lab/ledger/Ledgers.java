@@ -17,11 +17,11 @@ final class Ledgers {
     private long clock;
     private long sequence;
 
-    Ledgers(StreamKind kind) throws LedgerFault {
+    Ledgers(StreamKind kind) throws LedgerException {
         this(kind, false);
     }
 
-    Ledgers(StreamKind kind, boolean limited) throws LedgerFault {
+    Ledgers(StreamKind kind, boolean limited) throws LedgerException {
         book = new LedgerIndex(header(kind, limited));
     }
 
@@ -36,7 +36,7 @@ final class Ledgers {
     }
 
     /** Sends messages of a writer that are all acknowledged. */
-    Ledgers acked(String writer, int from, int to) throws LedgerFault {
+    Ledgers acked(String writer, int from, int to) throws LedgerException {
         for (int n = from; n <= to; n++) {
             attempt(writer, n);
             ack(writer, n);
@@ -44,19 +44,19 @@ final class Ledgers {
         return this;
     }
 
-    Ledgers attempt(String writer, int n) throws LedgerFault {
+    Ledgers attempt(String writer, int n) throws LedgerException {
         clock += 9 * MILLI;
         book.add(new LedgerEntry.Attempt(clock, writer, n));
         return this;
     }
 
-    Ledgers ack(String writer, int n) throws LedgerFault {
+    Ledgers ack(String writer, int n) throws LedgerException {
         clock += MILLI;
         book.add(new LedgerEntry.Ack(clock, writer, n, STREAM, ++sequence, false));
         return this;
     }
 
-    Ledgers timeout(String writer, int n) throws LedgerFault {
+    Ledgers timeout(String writer, int n) throws LedgerException {
         book.add(new LedgerEntry.Timeout(clock, writer, n));
         return this;
     }
@@ -66,7 +66,7 @@ final class Ledgers {
         return this;
     }
 
-    Ledgers end() throws LedgerFault {
+    Ledgers end() throws LedgerException {
         book.add(new LedgerEntry.End(clock));
         return this;
     }

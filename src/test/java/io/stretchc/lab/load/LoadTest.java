@@ -13,7 +13,7 @@ import io.stretchc.lab.ledger.Readback;
 import io.stretchc.lab.ledger.StreamCopies;
 import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.load.ScriptedTransport.Reply;
-import io.stretchc.language.diag.Fault;
+import io.stretchc.language.diag.StretchcException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +109,7 @@ class LoadTest {
             var running = CompletableFuture.supplyAsync(() -> {
                 try {
                     return load.run(p -> ledger.flush());
-                } catch (Fault e) {
+                } catch (StretchcException e) {
                     throw new AssertionError(e);
                 }
             });

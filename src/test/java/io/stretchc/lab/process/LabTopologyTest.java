@@ -33,7 +33,7 @@ class LabTopologyTest {
         }
     }
 
-    private static ResolvedTopology lab(ResolvedTopology topology) throws LabFault {
+    private static ResolvedTopology lab(ResolvedTopology topology) throws LocalServerException {
         return LabTopology.of(topology, Layout.from(20_000, topology.clusters()), STORES, "UKEY");
     }
 
@@ -81,8 +81,8 @@ class LabTopologyTest {
         ResolvedTopology changed =
                 LabTopology.of(after, Layout.changed(state, after.clusters()), Path.of("/lab/stores"), "k");
 
-        LabServer replaced = named(state, "us_1");
-        LabServer replacement = named(state, "us_1.1");
+        LocalServer replaced = named(state, "us_1");
+        LocalServer replacement = named(state, "us_1.1");
         assertThat(replacement.ports()).isEqualTo(replaced.ports());
         assertThat(changed.backbone().server(new ServerName("us_1.1"))).hasValueSatisfying(s -> {
             assertThat(s.ports().client()).isEqualTo(replacement.client());
@@ -92,7 +92,7 @@ class LabTopologyTest {
         });
     }
 
-    private static LabServer named(LabState state, String name) {
+    private static LocalServer named(LabState state, String name) {
         return state.servers().stream()
                 .filter(s -> s.name().text().equals(name) && s.role() != Role.STAND_IN)
                 .findFirst()

@@ -23,7 +23,7 @@ class StateFileTest {
     private Path directory = Path.of("");
 
     static LabState state(Path directory) {
-        LabServer server = new LabServer(
+        LocalServer server = new LocalServer(
                 new ServerName("us_1"),
                 Role.STAND_IN,
                 "STRETCH",
@@ -103,7 +103,7 @@ class StateFileTest {
         LabState state = new StateFile(path).read().orElseThrow();
 
         assertThat(state.name()).isEqualTo(new LabName("compat"));
-        assertThat(state.servers()).extracting(LabServer::role).containsExactly(Role.STAND_IN);
+        assertThat(state.servers()).extracting(LocalServer::role).containsExactly(Role.STAND_IN);
     }
 
     @ParameterizedTest
@@ -122,7 +122,7 @@ class StateFileTest {
         Files.writeString(path, text);
 
         assertThatThrownBy(() -> new StateFile(path).read())
-                .isInstanceOf(LabFault.class)
+                .isInstanceOf(LocalServerException.class)
                 .hasMessageContaining("is not usable")
                 .hasMessageContaining("stretchc lab down --lab");
     }

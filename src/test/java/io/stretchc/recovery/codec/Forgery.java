@@ -1,6 +1,6 @@
 package io.stretchc.recovery.codec;
 
-import io.stretchc.language.diag.Quote;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.hash.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class Forgery {
     public static List<Edit> retold(String yaml, List<String> texts) {
         var edits = new ArrayList<Edit>();
         for (int line : places(yaml, false)) {
-            edits.add(edit(yaml, line, Quote.json(texts.get(line % texts.size()))));
+            edits.add(edit(yaml, line, Messages.json(texts.get(line % texts.size()))));
         }
         return edits;
     }
@@ -62,7 +62,7 @@ public final class Forgery {
     public static String retold(String yaml, String text, Predicate<Edit> passes) {
         String forged = yaml;
         for (int line : places(yaml, false)) {
-            Edit next = edit(forged, line, Quote.json(text));
+            Edit next = edit(forged, line, Messages.json(text));
             forged = passes.test(next) ? next.yaml() : forged;
         }
         return forged;

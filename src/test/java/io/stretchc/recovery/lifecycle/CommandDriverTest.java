@@ -393,7 +393,7 @@ class CommandDriverTest {
                 home.resolve("out"),
                 RUN,
                 "/bin",
-                new PersonDriver(LostSite.recover("2.10.27"), text -> text, question -> false),
+                new ManualDriver(LostSite.recover("2.10.27"), text -> text, question -> false),
                 (action, server) -> storeConfirmedEmpty);
     }
 }

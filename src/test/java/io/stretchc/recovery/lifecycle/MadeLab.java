@@ -5,17 +5,17 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.lab.binary.Origin;
 import io.stretchc.lab.binary.ServerBinary;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabFault;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
 import io.stretchc.lab.process.LabPlan;
-import io.stretchc.lab.process.LabServer;
+import io.stretchc.lab.process.LocalServer;
+import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
 import java.util.Map;
 
 /** A lab of the stretched cluster, of which nothing is started, and the driver of its servers. */
-record MadeLab(LabServer server, LabDriver driver) {
+record MadeLab(LocalServer server, LabDriver driver) {
     private static final LabName NAME = new LabName("test");
 
     /** Secrets that everybody knows. */
@@ -26,7 +26,7 @@ record MadeLab(LabServer server, LabDriver driver) {
      *
      * @param firstPort of its servers
      */
-    static MadeLab of(Path directory, Path binary, int firstPort) throws LabFault {
+    static MadeLab of(Path directory, Path binary, int firstPort) throws LocalServerException {
         LabHome home =
                 LabHome.of(Map.of("STRETCHC_STATE", directory.resolve("state").toString()));
         var plan = new LabPlan(
@@ -40,7 +40,7 @@ record MadeLab(LabServer server, LabDriver driver) {
                 new ConfigCompiler(Topologies.templates())::compile,
                 SECRETS);
         try (Lab lab = Lab.make(home, plan, Map.of()).lab()) {
-            LabServer us1 = lab.state().servers().stream()
+            LocalServer us1 = lab.state().servers().stream()
                     .filter(s -> s.name().text().equals("us_1"))
                     .findFirst()
                     .orElseThrow();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.Configurations;
-import io.stretchc.cluster.status.Evidence;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.Invariants;
@@ -332,7 +332,7 @@ class ConvergePlanTest {
         PlanResult result = ChangedTopology.result(world, "", "");
 
         var verify =
-                Invariants.judge(new Evidence(ChangedTopology.TOPOLOGY, seen, null, null, Configurations.UNKNOWN))
+                Invariants.judge(new CheckContext(ChangedTopology.TOPOLOGY, seen, null, null, Configurations.UNKNOWN))
                         .stream()
                         .filter(f ->
                                 f.invariant() == Invariant.IV205 && f.subject().endsWith("/" + name))

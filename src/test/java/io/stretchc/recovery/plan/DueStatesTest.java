@@ -24,12 +24,13 @@ class DueStatesTest {
 
     private static String due(ResolvedTopology topology, World world) {
         var input = new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:s", null);
-        Due due = new DuePlan(input, Planner::plan, () -> Planner.plan(input, LostSite.change(List.of(), List.of())))
+        Recommendation due = new ScenarioSelector(
+                        input, Planner::plan, () -> Planner.plan(input, LostSite.change(List.of(), List.of())))
                 .find();
-        if (due instanceof Due.Made made) {
+        if (due instanceof Recommendation.Made made) {
             return String.join(" ", made.plan().scenario().words());
         }
-        if (due instanceof Due.Asked asked) {
+        if (due instanceof Recommendation.Asked asked) {
             return "is " + asked.silent() + " lost? " + told(asked.lost()) + " or " + told(asked.away());
         }
         return due instanceof PlanResult.Refused refused ? told(refused) : "nothing";
@@ -99,7 +100,7 @@ class DueStatesTest {
                 .counting(6, "emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
         List.of("emea_1", "emea_2", "emea_3").forEach(n -> world.server(n).version = "2.12.15");
         var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, world.look(), "sha256:s", null);
-        var search = new DuePlan(
+        var search = new ScenarioSelector(
                 input,
                 (in, scenario) -> new PlanResult.Refused(
                         List.of(new Refusal(Refusal.Reason.TECHNIQUE, "No stand-in helps.", "Wait."))),

@@ -6,8 +6,8 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
-import io.stretchc.recovery.simulate.Law;
 import io.stretchc.recovery.simulate.Proof;
+import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Risk;
@@ -204,7 +204,8 @@ final class FromBackupTest {
                         null)));
 
         assertThat(prove("2.10.27", Altered.losses(plan, quiet)).violations())
-                .anyMatch(v -> v.law() == Law.LOSS_REPORT && v.sentence().contains("the loss report does not say so"));
+                .anyMatch(v ->
+                        v.law() == SafetyRule.LOSS_REPORT && v.sentence().contains("the loss report does not say so"));
     }
 
     @Test
@@ -214,7 +215,7 @@ final class FromBackupTest {
         fewer.removeIf(l -> l.backup() != null);
 
         assertThat(prove("2.10.27", Altered.losses(plan, fewer)).violations())
-                .anyMatch(v -> v.law() == Law.LOSS_REPORT
+                .anyMatch(v -> v.law() == SafetyRule.LOSS_REPORT
                         && v.sentence().contains("from a backup, but the loss report does not name it"));
     }
 
@@ -223,7 +224,7 @@ final class FromBackupTest {
         Plan plan = LostSite.recoverFromBackup("2.10.27");
 
         assertThat(prove("2.10.27", Altered.without(plan, step(plan))).violations())
-                .anyMatch(v -> v.law() == Law.LOSS_REPORT && v.sentence().contains("no step restores it"));
+                .anyMatch(v -> v.law() == SafetyRule.LOSS_REPORT && v.sentence().contains("no step restores it"));
     }
 
     @Test
@@ -233,7 +234,7 @@ final class FromBackupTest {
         Plan wrong = Altered.steps(plan, s -> s.action().backup() != null ? Altered.action(s, foo) : s);
 
         assertThat(prove("2.10.27", wrong).violations())
-                .anyMatch(v -> v.law() == Law.WORKS && v.sentence().contains("a backup must not replace it"));
+                .anyMatch(v -> v.law() == SafetyRule.WORKS && v.sentence().contains("a backup must not replace it"));
     }
 
     private static Proof prove(String version, Plan plan) {

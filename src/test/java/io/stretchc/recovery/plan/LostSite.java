@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.World;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -57,7 +57,7 @@ public final class LostSite {
                     """));
 
     /** The same, in which they are a site. */
-    static final ResolvedTopology APART = LostTogether.in(WHOLE, SCATTERED);
+    static final ResolvedTopology APART = FailureScope.in(WHOLE, SCATTERED);
 
     static final Plan.Source SOURCE = Topologies.source(TEXT);
 

@@ -7,7 +7,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.World;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -518,7 +518,7 @@ class PlannerTest {
                 .containsExactly(Reason.MEMBERS_UNCLEAR);
         var named = new SiteName("us_1,us_2,us_3");
         assertThat(LostSite.ids(LostSite.planned(
-                        LostSite.result(world, LostTogether.in(two, named), new Scenario.Recover(named), null))))
+                        LostSite.result(world, FailureScope.in(two, named), new Scenario.Recover(named), null))))
                 .contains("start-emea_4", "remove-us_3")
                 .doesNotContain("remove-us_9");
     }

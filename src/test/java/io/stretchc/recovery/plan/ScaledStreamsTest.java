@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.Configurations;
-import io.stretchc.cluster.status.Evidence;
 import io.stretchc.cluster.status.Expectation;
 import io.stretchc.cluster.status.World;
-import io.stretchc.compiler.resolve.LostTogether;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -151,7 +151,7 @@ class ScaledStreamsTest {
         World world = World.healthy().with("bar", bar);
 
         assertThat(Expectation.HOME.broken(
-                        new Evidence(LostSite.RICH, world.look(), null, null, Configurations.UNKNOWN)))
+                        new CheckContext(LostSite.RICH, world.look(), null, null, Configurations.UNKNOWN)))
                 .containsExactly(
                         "IV205 Streams have the configuration that belongs to them: stream APP/bar: A plan scaled"
                                 + " the stream from 3 to 2 replicas. `stretchc plan` scales it back once enough servers run.");
@@ -218,7 +218,7 @@ class ScaledStreamsTest {
         var gone = new SiteName("us_1,us_2,us_3");
 
         PlanResult result = LostSite.result(
-                LostSite.of("2.10.27"), LostTogether.withUndeclared(left, gone), new Scenario.Recover(gone), null);
+                LostSite.of("2.10.27"), FailureScope.withUndeclared(left, gone), new Scenario.Recover(gone), null);
 
         assertThat(LostSite.ids(LostSite.planned(result))).contains("remove-us_1", "remove-us_2", "remove-us_3");
     }
@@ -229,7 +229,7 @@ class ScaledStreamsTest {
 
         PlanResult result = LostSite.result(
                 LostSite.of("2.15.3"),
-                LostTogether.withUndeclared(LostSite.RICH, wrong),
+                FailureScope.withUndeclared(LostSite.RICH, wrong),
                 new Scenario.Recover(wrong),
                 null);
 

@@ -43,7 +43,8 @@ class ScenarioTargetTest {
     /** What the target says beside "whoever is a member and answers goes on doing so". */
     private static String row(String word) {
         PlannedScenario planned = PlannedScenario.of(word, "2.10.27");
-        Target target = ScenarioTarget.of(planned.start(), planned.plan().scenario());
+        ExpectedEndState target =
+                ScenarioTarget.of(planned.start(), planned.plan().scenario());
         var parts = new ArrayList<String>();
         if (target.calm()) {
             parts.add("calm");
@@ -51,9 +52,10 @@ class ScenarioTargetTest {
         if (target.lost() != null) {
             parts.add("without " + target.lost() + (target.forGood() ? " for good" : " for now"));
         }
-        for (Target.Server goal : Target.Server.values()) {
+        for (ExpectedEndState.Server goal : ExpectedEndState.Server.values()) {
             String servers = target.servers().entrySet().stream()
-                    .filter(e -> e.getValue() == goal && !(goal == Target.Server.RUNS && here(planned, e.getKey())))
+                    .filter(e -> e.getValue() == goal
+                            && !(goal == ExpectedEndState.Server.RUNS && here(planned, e.getKey())))
                     .map(Map.Entry::getKey)
                     .map(ServerName::text)
                     .collect(Collectors.joining(" "));

@@ -20,9 +20,9 @@ class UnknownSettingsTest {
         world.server("a1").version = "2.15.4";
         world.server("a2").version = "2.15.4";
         world.server("a3").version = "2.15.3";
-        var facts = new Facts(new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:0", null), null);
+        var facts = new PlanningContext(new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:0", null), null);
 
-        assertThat(Possible.refusals(Possible.Purpose.RESTART, facts))
+        assertThat(PlanPreconditions.refusals(PlanPreconditions.Purpose.RESTART, facts))
                 .singleElement()
                 .satisfies(r -> assertThat(r.sentence()).contains("`a3` would not start", "`max_connect_line`"));
     }

@@ -52,7 +52,10 @@ public final class Bare {
     private static Proof proof(World start, List<Action> plan, List<LossEntry> losses, Scenario scenario) {
         Proof proof = Simulator.prove(start, steps(plan), losses, scenario);
         return new Proof(
-                proof.violations().stream().filter(v -> v.law() != Law.EFFECT).toList(), proof.prefixes());
+                proof.violations().stream()
+                        .filter(v -> v.law() != SafetyRule.EFFECT)
+                        .toList(),
+                proof.prefixes());
     }
 
     public static List<Step> steps(List<Action> plan) {

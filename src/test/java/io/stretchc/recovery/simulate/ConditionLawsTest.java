@@ -30,7 +30,7 @@ class ConditionLawsTest {
     void aConditionBeforeAStepThatNeverHolds() {
         broken(
                 before(RECOVERY, "move-APP-foo", new MetaLed(), new CopyHeld(FOO, EMEA_1, 6)),
-                Law.BEFORE,
+                SafetyRule.BEFORE,
                 "can never begin, because this never becomes true: `emea_1` holds the stream `foo` up to sequence 6");
     }
 
@@ -38,7 +38,7 @@ class ConditionLawsTest {
     void aConditionBeforeARemovalThatTheRemovalEnds() {
         broken(
                 before(RECOVERY, "remove-emea_4", new MetaLed(), new MetaCurrent(List.of(new ServerName("emea_4")))),
-                Law.BEFORE,
+                SafetyRule.BEFORE,
                 "can never begin again after an interruption");
     }
 
@@ -51,7 +51,7 @@ class ConditionLawsTest {
     void aConditionAfterAStepThatNeverHolds() {
         broken(
                 after(RECOVERY, "await-APP-foo", new StreamWhole(FOO, 3, 6)),
-                Law.AFTER,
+                SafetyRule.AFTER,
                 "never ends, because this never becomes true: the stream `foo` has a leader and 3 replicas");
     }
 
@@ -59,13 +59,13 @@ class ConditionLawsTest {
     void aStepThatNothingShows() {
         broken(
                 after(RECOVERY, "remove-us_1"),
-                Law.EFFECT,
+                SafetyRule.EFFECT,
                 "nothing shows that the step `Remove us_1 from the meta group` had its effect");
     }
 
     @Test
     void aStepThatWouldBeSkipped() {
-        broken(after(RECOVERY, "move-APP-foo", new MetaLed()), Law.EFFECT, "would be skipped");
+        broken(after(RECOVERY, "move-APP-foo", new MetaLed()), SafetyRule.EFFECT, "would be skipped");
     }
 
     /** For minutes, the meta leader counts a member that was stopped as current. */
@@ -76,20 +76,20 @@ class ConditionLawsTest {
                         PlannedScenario.of("restore-same-names", "2.12.15"),
                         "start-us_1",
                         new MetaCurrent(List.of(US_1))),
-                Law.EFFECT,
+                SafetyRule.EFFECT,
                 "would be skipped");
     }
 
     @Test
     void aLeaderThatIsNotSeen() {
-        broken(after(RECOVERY, "lead-meta", new MetaLed()), Law.EFFECT, "they also hold if emea_4 leads");
+        broken(after(RECOVERY, "lead-meta", new MetaLed()), SafetyRule.EFFECT, "they also hold if emea_4 leads");
     }
 
     @Test
     void aLeaderOfAStreamThatIsNotSeen() {
         broken(
                 after(PlannedScenario.of("restore", "2.10.27"), "lead-APP-foo", new MetaLed()),
-                Law.EFFECT,
+                SafetyRule.EFFECT,
                 "they also hold if us_1.1 leads");
     }
 
@@ -98,15 +98,15 @@ class ConditionLawsTest {
         List<Violation> found =
                 after(RECOVERY, "await-APP-foo", new StreamLed(FOO, Worlds.names("emea_1 emea_2 emea_3 us_1 us_2")));
 
-        broken(found, Law.EFFECT, "would be skipped");
-        broken(found, Law.EFFECT, "they also hold if emea_2 has no message");
+        broken(found, SafetyRule.EFFECT, "would be skipped");
+        broken(found, SafetyRule.EFFECT, "they also hold if emea_2 has no message");
     }
 
     @Test
     void aStreamWithoutALeader() {
         broken(
                 after(RECOVERY, "await-APP-foo", new StreamOff(FOO, Worlds.names("us_1 us_2"))),
-                Law.EFFECT,
+                SafetyRule.EFFECT,
                 "they also hold if the stream has no leader");
     }
 
@@ -126,7 +126,7 @@ class ConditionLawsTest {
                         PlannedScenario.of("recover-backup", "2.10.27"),
                         "restore-APP-usr3",
                         new StreamWhole(new StreamId("APP", "usr3"), 3, 0)),
-                Law.EFFECT,
+                SafetyRule.EFFECT,
                 "they also hold if all messages are lost");
     }
 
@@ -138,7 +138,7 @@ class ConditionLawsTest {
                         "await-members",
                         new MetaLed(),
                         new MetaCurrent(Worlds.names("emea_1 emea_2 emea_3 emea_4 us_2 us_3"))),
-                Law.EFFECT,
+                SafetyRule.EFFECT,
                 "they also hold if us_1 does not answer");
     }
 
@@ -146,7 +146,7 @@ class ConditionLawsTest {
     void aCensusThatDoesNotAskForTheLostServers() {
         broken(
                 after(RECOVERY, "census", new Answering(Worlds.names("emea_1 emea_2 emea_3"))),
-                Law.EFFECT,
+                SafetyRule.EFFECT,
                 "they also hold if us_1 of site us answers");
     }
 
@@ -167,7 +167,7 @@ class ConditionLawsTest {
         assertThat(Simulator.prove(scenario.start(), plan).violations()).isEmpty();
         broken(
                 after(scenario, "await-APP-foo3", new StreamWhole(new StreamId("APP", "foo3"), 3, 6)),
-                Law.AFTER,
+                SafetyRule.AFTER,
                 "stream `foo3`");
     }
 
@@ -190,7 +190,7 @@ class ConditionLawsTest {
         return Simulator.prove(scenario.start(), altered).violations();
     }
 
-    private static void broken(List<Violation> found, Law law, String words) {
+    private static void broken(List<Violation> found, SafetyRule law, String words) {
         assertThat(found).extracting(Violation::law).containsOnly(law);
         assertThat(found).anyMatch(v -> v.sentence().contains(words));
     }

@@ -56,15 +56,15 @@ class ElectionsTest {
         World one = world("2.15.1", 6, 0, 3, 1, 0, 0);
 
         assertThat(three.elects(three.here())).isTrue();
-        assertThat(Ballot.of(two, two.here()).splits()).isFalse();
-        assertThat(Ballot.of(one, one.here()).splits()).isTrue();
+        assertThat(ElectionModel.of(two, two.here()).splits()).isFalse();
+        assertThat(ElectionModel.of(one, one.here()).splits()).isTrue();
     }
 
     @Test
     void soManyArbitersThatTheyCouldElectTwiceAreASplit() {
-        assertThat(Ballot.of(world("2.10.27", 6, 3, 0, 0, 0, 4), upTo(7)).splits())
+        assertThat(ElectionModel.of(world("2.10.27", 6, 3, 0, 0, 0, 4), upTo(7)).splits())
                 .isFalse();
-        assertThat(Ballot.of(world("2.10.27", 6, 3, 0, 0, 0, 5), upTo(8)).splits())
+        assertThat(ElectionModel.of(world("2.10.27", 6, 3, 0, 0, 0, 5), upTo(8)).splits())
                 .isTrue();
     }
 
@@ -109,7 +109,7 @@ class ElectionsTest {
                 split = elects[b];
             }
         }
-        assertThat(Ballot.of(world, world.here()).splits())
+        assertThat(ElectionModel.of(world, world.here()).splits())
                 .as("%s %s", world.version(), world.meta())
                 .isEqualTo(split);
         return all + 1;

@@ -143,7 +143,7 @@ class EndLawsTest {
 
         assertThat(found)
                 .as("%s", plan)
-                .anyMatch(v -> v.law() == Law.END
+                .anyMatch(v -> v.law() == SafetyRule.END
                         && v.step() == plan.size()
                         && v.sentence().contains(words));
     }

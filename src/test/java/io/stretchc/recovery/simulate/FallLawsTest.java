@@ -99,20 +99,21 @@ class FallLawsTest {
         var twin = new RetagServer(new ServerName("us_3"), List.of("unique:us_1", "dc:us", "live", "ha:1"));
 
         assertThat(Effects.of(REMAP, done(silent, twin))).isInstanceOf(Outcome.Refused.class);
-        assertThat(found(silent, CENSUS, twin)).anyMatch(v -> v.law() == Law.TAGS && v.step() == 1);
+        assertThat(found(silent, CENSUS, twin)).anyMatch(v -> v.law() == SafetyRule.TAGS && v.step() == 1);
     }
 
     @Test
     void twoMembersWithOneUniqueTagBreakALaw() {
         var twin = new RetagServer(new ServerName("us_1"), List.of("unique:us_3", "dc:us", "live", "ha:1"));
 
-        assertThat(found(silent("2.10.27"), CENSUS, twin)).anyMatch(v -> v.law() == Law.UNIQUE && v.step() == 1);
+        assertThat(found(silent("2.10.27"), CENSUS, twin)).anyMatch(v -> v.law() == SafetyRule.UNIQUE && v.step() == 1);
     }
 
     @Test
     void aTagMayNotBeTakenFromUnderAStream() {
         assertThat(found(silent("2.10.27"), CENSUS, tags("us_1", "us")))
-                .anyMatch(v -> v.law() == Law.TAGS && v.sentence().contains("would stay on us_1, without its tags"));
+                .anyMatch(v ->
+                        v.law() == SafetyRule.TAGS && v.sentence().contains("would stay on us_1, without its tags"));
     }
 
     @Test
@@ -121,7 +122,7 @@ class FallLawsTest {
         Action move = new MoveStream(new StreamId(Worlds.ACCOUNT, "foo"), List.of("dc:emea"));
 
         assertThat(found(silent, CENSUS, move, AWAIT))
-                .anyMatch(v -> v.law() == Law.WORSE && v.sentence().contains("fewer sites"));
+                .anyMatch(v -> v.law() == SafetyRule.WORSE && v.sentence().contains("fewer sites"));
     }
 
     @Test
@@ -129,11 +130,11 @@ class FallLawsTest {
         Action stop = new StopServer(new ServerName("us_1"), Role.SERVER);
 
         assertThat(found(silent("2.10.27"), CENSUS, stop))
-                .anyMatch(v -> v.law() == Law.WORSE
+                .anyMatch(v -> v.law() == SafetyRule.WORSE
                         && v.step() == 1
                         && v.sentence().contains("foo of account APP accepted writes at the beginning"));
         assertThat(found(world("2.10.27"), CENSUS, stop))
-                .anyMatch(v -> v.law() == Law.WORSE
+                .anyMatch(v -> v.law() == SafetyRule.WORSE
                         && v.step() == 2
                         && v.sentence().contains("foo of account APP has fewer copies than it had"));
     }
@@ -144,14 +145,14 @@ class FallLawsTest {
         Action wrong = Bare.remap(new StreamId(Worlds.ACCOUNT, "foo"), new ServerName("us_1"));
 
         assertThat(found(silent, CENSUS, wrong))
-                .anyMatch(v -> v.law() == Law.EVICTION && v.sentence().contains("the removal of us_1"));
+                .anyMatch(v -> v.law() == SafetyRule.EVICTION && v.sentence().contains("the removal of us_1"));
     }
 
     @Test
     void aChangeOfMembersThatNobodyWaitsForIsNone() {
         World silent = done(silent("2.10.27"), tags("us_3", "us", "ha:1"));
 
-        assertThat(found(silent, CENSUS, REMAP)).anyMatch(v -> v.law() == Law.ONE_CHANGE);
+        assertThat(found(silent, CENSUS, REMAP)).anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE);
     }
 
     @Test
@@ -159,11 +160,11 @@ class FallLawsTest {
         World silent = done(silent("2.10.27"), tags("us_3", "us", "ha:1"));
         Action most = new AwaitStream(new StreamId(Worlds.ACCOUNT, "usr3"), 3, 1);
 
-        assertThat(found(silent, CENSUS, most)).noneMatch(v -> v.law() == Law.ONE_CHANGE);
+        assertThat(found(silent, CENSUS, most)).noneMatch(v -> v.law() == SafetyRule.ONE_CHANGE);
         assertThat(found(silent, CENSUS, REMAP, new AwaitStream(new StreamId(Worlds.ACCOUNT, "foo"), 3, 1)))
-                .anyMatch(v -> v.law() == Law.ONE_CHANGE && v.sentence().contains("skips members that run"));
+                .anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE && v.sentence().contains("skips members that run"));
         assertThat(found(five(), CENSUS, off("us_1"), four(1)))
-                .anyMatch(v -> v.law() == Law.ONE_CHANGE && v.sentence().contains("before the move"));
+                .anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE && v.sentence().contains("before the move"));
     }
 
     @Test
@@ -171,7 +172,7 @@ class FallLawsTest {
         assertThat(found(five(), CENSUS, off("us_1"), four(1), off("us_2"), four(0)))
                 .noneMatch(v -> v.sentence().contains("five"));
         assertThat(found(five(), CENSUS, off("us_1"), off("us_2"), four(0)))
-                .anyMatch(v -> v.law() == Law.ONE_CHANGE && v.sentence().contains("did not wait for"));
+                .anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE && v.sentence().contains("did not wait for"));
         assertThat(found(five(), CENSUS, off("us_1"), four(0), off("us_2"), four(0)))
                 .anyMatch(v -> v.sentence().contains("4 of 5 replicas"));
     }
@@ -197,7 +198,7 @@ class FallLawsTest {
         World silent = done(silent("2.10.27"), tags("us_3", "us", "ha:1"));
         Action lead = new MoveStreamLeader(new StreamId(Worlds.ACCOUNT, "foo"), Worlds.names("us_1"));
 
-        assertThat(found(silent, CENSUS, lead, REMAP, AWAIT)).anyMatch(v -> v.law() == Law.LEADERS_LAST);
+        assertThat(found(silent, CENSUS, lead, REMAP, AWAIT)).anyMatch(v -> v.law() == SafetyRule.LEADERS_LAST);
     }
 
     /** The stream was made anew, and is not once more: the first move then takes the tags of the last step from it. */
@@ -211,7 +212,7 @@ class FallLawsTest {
                         new MoveStream(usr3, List.of("dc:emea")),
                         new RecreateStream(usr3, List.of("live")),
                         Bare.remap(usr3, new ServerName("emea_1"))))
-                .anyMatch(v -> v.law() == Law.SAME_END
+                .anyMatch(v -> v.law() == SafetyRule.SAME_END
                         && v.step() == 2
                         && v.sentence()
                                 .contains("Give the stream usr3 of APP another server instead of emea_1` fails"));

@@ -94,7 +94,7 @@ class HomecomingTest {
         World bridged = bridged("2.15.1");
         World lapsed = bridged.with(bridged.meta().lapsed()).settled();
 
-        assertThat(proof(bridged).violations()).isNotEmpty().allMatch(v -> v.law() == Law.SPLIT);
+        assertThat(proof(bridged).violations()).isNotEmpty().allMatch(v -> v.law() == SafetyRule.SPLIT);
         assertThat(lapsed.meta().leader()).isNull();
         assertThat(proof(lapsed).violations()).isEmpty();
     }

@@ -40,21 +40,21 @@ class LawsTest {
 
     @Test
     void aPlanWithoutACensus() {
-        broken(lost("2.10.27"), Law.CENSUS, 0, "does not start with a census", ATTEST, ARBITER, LEADER);
+        broken(lost("2.10.27"), SafetyRule.CENSUS, 0, "does not start with a census", ATTEST, ARBITER, LEADER);
     }
 
     @Test
     void aSiteCalledLostThatAnswers() {
         World alive = Worlds.walkthrough("2.10.27").world();
 
-        broken(alive, Law.WORKS, 0, "us_1 of site us answers", CENSUS);
+        broken(alive, SafetyRule.WORKS, 0, "us_1 of site us answers", CENSUS);
     }
 
     @Test
     void anArbiterBeforeAnybodySaidThatTheSiteIsGone() {
         broken(
                 lost("2.10.27"),
-                Law.ATTESTATION,
+                SafetyRule.ATTESTATION,
                 1,
                 "nobody has attested that site us is gone",
                 CENSUS,
@@ -66,7 +66,7 @@ class LawsTest {
     void aRescueBeforeAnybodySaidThatTheSiteIsGone() {
         broken(
                 lost("2.15.1"),
-                Law.ATTESTATION,
+                SafetyRule.ATTESTATION,
                 1,
                 "`Lower the meta quorum to 3 (META.RESCUE)` relies on that",
                 CENSUS,
@@ -78,8 +78,8 @@ class LawsTest {
         World small =
                 Worlds.on("2.10.27").site("emea", 2).site("us", 3).lose("us").world();
 
-        broken(small, Law.SPLIT, 1, "if [us_1, us_2, us_3] are cut off and alive", CENSUS, ARBITER, LEADER);
-        assertThat(found(small, CENSUS, ATTEST, ARBITER, LEADER)).noneMatch(v -> v.law() == Law.SPLIT);
+        broken(small, SafetyRule.SPLIT, 1, "if [us_1, us_2, us_3] are cut off and alive", CENSUS, ARBITER, LEADER);
+        assertThat(found(small, CENSUS, ATTEST, ARBITER, LEADER)).noneMatch(v -> v.law() == SafetyRule.SPLIT);
     }
 
     @Test
@@ -87,14 +87,14 @@ class LawsTest {
         World cut = Worlds.cut(
                 Worlds.on("2.10.27").site("emea", 2).site("us", 3).lose("us").world(), US, true);
 
-        broken(cut, Law.SPLIT, 1, "can elect a leader of the meta group", CENSUS, ARBITER, LEADER);
+        broken(cut, SafetyRule.SPLIT, 1, "can elect a leader of the meta group", CENSUS, ARBITER, LEADER);
     }
 
     @Test
     void aStreamThatBothSidesCouldLead() {
         broken(
                 lost("2.10.27"),
-                Law.SPLIT,
+                SafetyRule.SPLIT,
                 3,
                 "can elect a leader of stream foo of account APP",
                 CENSUS,
@@ -105,14 +105,14 @@ class LawsTest {
 
     @Test
     void aRescueSoLowThatTheSurvivorsCouldSplit() {
-        broken(lost("2.15.1"), Law.SPLIT, 2, "two parts of", CENSUS, ATTEST, new RescueQuorum(1), LEADER);
+        broken(lost("2.15.1"), SafetyRule.SPLIT, 2, "two parts of", CENSUS, ATTEST, new RescueQuorum(1), LEADER);
     }
 
     @Test
     void soManyArbitersThatTheyCouldElectOnTheirOwn() {
         broken(
                 lost("2.10.27"),
-                Law.SPLIT,
+                SafetyRule.SPLIT,
                 6,
                 "two parts of",
                 CENSUS,
@@ -132,9 +132,10 @@ class LawsTest {
                                 List.of(),
                                 RECOVER)
                         .violations())
-                .anyMatch(v ->
-                        v.law() == Law.EVICTION && v.step() == 4 && v.sentence().contains("stream foo"))
-                .noneMatch(v -> v.law() == Law.EVICTION && v.sentence().contains("em2"));
+                .anyMatch(v -> v.law() == SafetyRule.EVICTION
+                        && v.step() == 4
+                        && v.sentence().contains("stream foo"))
+                .noneMatch(v -> v.law() == SafetyRule.EVICTION && v.sentence().contains("em2"));
     }
 
     @Test
@@ -145,14 +146,14 @@ class LawsTest {
                                 List.of(),
                                 RECOVER)
                         .violations())
-                .anyMatch(v -> v.law() == Law.EVICTION && v.step() == 4);
+                .anyMatch(v -> v.law() == SafetyRule.EVICTION && v.step() == 4);
     }
 
     @Test
     void aRemovalWhileAStreamMoves() {
         broken(
                 lost("2.10.27"),
-                Law.ONE_CHANGE,
+                SafetyRule.ONE_CHANGE,
                 5,
                 "the move of stream foo of account APP was not waited for",
                 CENSUS,
@@ -167,7 +168,7 @@ class LawsTest {
     void aMoveWhileTheSameStreamMoves() {
         broken(
                 lost("2.10.27"),
-                Law.ONE_CHANGE,
+                SafetyRule.ONE_CHANGE,
                 5,
                 "did not wait for its last move",
                 CENSUS,
@@ -182,11 +183,11 @@ class LawsTest {
     void whatNeedsALeaderBeforeOneIsSeen() {
         String words = "the plan did not check that the meta group has a leader";
 
-        broken(lost("2.10.27"), Law.ONE_CHANGE, 3, words, CENSUS, ATTEST, ARBITER, move("foo"));
-        broken(lost("2.10.27"), Law.ONE_CHANGE, 3, words, CENSUS, ATTEST, ARBITER, remove("us_1"));
+        broken(lost("2.10.27"), SafetyRule.ONE_CHANGE, 3, words, CENSUS, ATTEST, ARBITER, move("foo"));
+        broken(lost("2.10.27"), SafetyRule.ONE_CHANGE, 3, words, CENSUS, ATTEST, ARBITER, remove("us_1"));
         broken(
                 lost("2.10.27"),
-                Law.ONE_CHANGE,
+                SafetyRule.ONE_CHANGE,
                 3,
                 "the plan ends without checking that the meta group has a leader",
                 CENSUS,
@@ -198,7 +199,7 @@ class LawsTest {
     void waitingForMoreReplicasThanTheStreamHas() {
         broken(
                 lost("2.10.27"),
-                Law.MOVE_ONLY,
+                SafetyRule.MOVE_ONLY,
                 1,
                 "would require scaling it",
                 CENSUS,
@@ -210,7 +211,7 @@ class LawsTest {
     void aMoveAfterTheLeadersWentHome() {
         broken(
                 lost("2.10.27"),
-                Law.LEADERS_LAST,
+                SafetyRule.LEADERS_LAST,
                 7,
                 "may undo it",
                 CENSUS,
@@ -229,14 +230,14 @@ class LawsTest {
         int off = plan.indexOf(remove("arb_1")) - 1;
         plan.remove(off);
 
-        broken(lost("2.10.27"), Law.LEADER_OFF, off, "may hit the leader", plan.toArray(Action[]::new));
+        broken(lost("2.10.27"), SafetyRule.LEADER_OFF, off, "may hit the leader", plan.toArray(Action[]::new));
     }
 
     @Test
     void anArbiterRemovedWhileItsVoteIsNeeded() {
         broken(
                 lost("2.10.27"),
-                Law.WORKS,
+                SafetyRule.WORKS,
                 6,
                 "no leader",
                 CENSUS,
@@ -252,7 +253,7 @@ class LawsTest {
     void aMoveOn215BeforeTheDeadAreRemoved() {
         broken(
                 lost("2.15.1"),
-                Law.WORKS,
+                SafetyRule.WORKS,
                 4,
                 "does not answer an update before the dead members are removed",
                 CENSUS,
@@ -266,7 +267,7 @@ class LawsTest {
     void aRemovalOn210BeforeTheMove() {
         broken(
                 lost("2.10.27"),
-                Law.WORKS,
+                SafetyRule.WORKS,
                 5,
                 "still being reconfigured",
                 CENSUS,
@@ -279,11 +280,19 @@ class LawsTest {
 
     @Test
     void techniquesOfOtherVersions() {
-        broken(lost("2.12.8"), Law.WORKS, 3, "no leader of the meta group", CENSUS, ATTEST, ARBITER, LEADER);
-        broken(lost("2.12.15"), Law.WORKS, 2, "do not know META.RESCUE", CENSUS, ATTEST, new RescueQuorum(3), LEADER);
+        broken(lost("2.12.8"), SafetyRule.WORKS, 3, "no leader of the meta group", CENSUS, ATTEST, ARBITER, LEADER);
+        broken(
+                lost("2.12.15"),
+                SafetyRule.WORKS,
+                2,
+                "do not know META.RESCUE",
+                CENSUS,
+                ATTEST,
+                new RescueQuorum(3),
+                LEADER);
         broken(
                 lost("2.15.1"),
-                Law.WORKS,
+                SafetyRule.WORKS,
                 4,
                 "no leader of the meta group",
                 CENSUS,
@@ -300,7 +309,7 @@ class LawsTest {
 
         broken(
                 Worlds.walkthrough("2.12.15").world(),
-                Law.RELEASES,
+                SafetyRule.RELEASES,
                 1,
                 "us_1 would run 2.15.3 beside emea_1, which runs 2.12.15",
                 new TakeCensus(List.of()),
@@ -318,7 +327,7 @@ class LawsTest {
     void aRemovedNameStartedAgain() {
         broken(
                 lost("2.15.1"),
-                Law.WORKS,
+                SafetyRule.WORKS,
                 5,
                 "was removed, and is not admitted again",
                 CENSUS,
@@ -333,7 +342,7 @@ class LawsTest {
     void theDataHolderStoppedWhileBlankMembersExist() {
         broken(
                 lost("2.12.15"),
-                Law.HOLDER,
+                SafetyRule.HOLDER,
                 5,
                 "while blank members of it exist",
                 CENSUS,
@@ -351,7 +360,7 @@ class LawsTest {
 
         broken(
                 away,
-                Law.HOLDER,
+                SafetyRule.HOLDER,
                 3,
                 "blank members can elect an empty leader of stream foo",
                 CENSUS,
@@ -365,7 +374,7 @@ class LawsTest {
     void aStreamMadeAnewThoughASurvivorHoldsIt() {
         broken(
                 lost("2.10.27"),
-                Law.DATA,
+                SafetyRule.DATA,
                 4,
                 "a survivor held stream foo of account APP up to 5",
                 CENSUS,
@@ -386,14 +395,14 @@ class LawsTest {
             CENSUS, ATTEST, ARBITER, LEADER, remove("us_1"), remove("us_2"), remove("us_3"), anew,
         };
 
-        broken(world, Law.EMPTY, 5, "brings stream any of account APP back empty", late);
+        broken(world, SafetyRule.EMPTY, 5, "brings stream any of account APP back empty", late);
         assertThat(found(world, CENSUS, ATTEST, ARBITER, LEADER, anew, remove("us_1"), remove("us_2"), remove("us_3")))
-                .noneMatch(v -> v.law() == Law.EMPTY);
+                .noneMatch(v -> v.law() == SafetyRule.EMPTY);
         broken(
                 Worlds.walkthrough("2.15.1").stream("any", "live", "us_1 us_2 us_3")
                         .lose("us")
                         .world(),
-                Law.EMPTY,
+                SafetyRule.EMPTY,
                 6,
                 "brings stream any of account APP back empty",
                 CENSUS,
@@ -416,7 +425,7 @@ class LawsTest {
 
         broken(
                 world,
-                Law.HOLDER,
+                SafetyRule.HOLDER,
                 4,
                 "blank members can elect an empty leader of stream any",
                 CENSUS,
@@ -432,7 +441,7 @@ class LawsTest {
         var plan = List.of(CENSUS, ATTEST, ARBITER, LEADER, remove("us_1"));
 
         assertThat(Bare.prove(world, plan, List.of(), new Scenario.Bridge(US)).violations())
-                .anyMatch(v -> v.law() == Law.BRIDGE && v.step() == 4);
+                .anyMatch(v -> v.law() == SafetyRule.BRIDGE && v.step() == 4);
     }
 
     @Test
@@ -441,7 +450,7 @@ class LawsTest {
         var plan = List.of(CENSUS, ATTEST, start("us_1", Role.STAND_IN), LEADER);
 
         assertThat(Bare.prove(world, plan, List.of(), new Scenario.Bridge(US)).violations())
-                .anyMatch(v -> v.law() == Law.BRIDGE && v.step() == 2);
+                .anyMatch(v -> v.law() == SafetyRule.BRIDGE && v.step() == 2);
     }
 
     @Test
@@ -453,7 +462,7 @@ class LawsTest {
                 : e);
 
         assertThat(Bare.prove(world, recovery("2.10.27"), losses, RECOVER).violations())
-                .filteredOn(v -> v.law() == Law.LOSS_REPORT)
+                .filteredOn(v -> v.law() == SafetyRule.LOSS_REPORT)
                 .hasSize(2);
     }
 
@@ -464,7 +473,7 @@ class LawsTest {
         losses.removeIf(e -> e.stream().equals("foo"));
 
         assertThat(Bare.prove(world, recovery("2.10.27"), losses, RECOVER).violations())
-                .anyMatch(v -> v.law() == Law.LOSS_REPORT
+                .anyMatch(v -> v.law() == SafetyRule.LOSS_REPORT
                         && v.sentence().contains("stream foo of account APP lost its majority"));
     }
 
@@ -478,14 +487,19 @@ class LawsTest {
         leaving.remove(remove("us_3"));
 
         int end = forgetful.size();
-        broken(lost("2.10.27"), Law.END, end, "stream em2", forgetful.toArray(Action[]::new));
+        broken(lost("2.10.27"), SafetyRule.END, end, "stream em2", forgetful.toArray(Action[]::new));
         broken(
                 lost("2.10.27"),
-                Law.END,
+                SafetyRule.END,
                 end,
                 "stream foo of account APP does not accept writes",
                 frozen.toArray(Action[]::new));
-        broken(lost("2.10.27"), Law.END, leaving.size(), "us_3 is still a member", leaving.toArray(Action[]::new));
+        broken(
+                lost("2.10.27"),
+                SafetyRule.END,
+                leaving.size(),
+                "us_3 is still a member",
+                leaving.toArray(Action[]::new));
     }
 
     /** Starting the blank server again wipes what was moved onto it. */
@@ -498,7 +512,7 @@ class LawsTest {
 
         broken(
                 world,
-                Law.SAME_END,
+                SafetyRule.SAME_END,
                 7,
                 "the plan ends in another state",
                 CENSUS,
@@ -511,7 +525,7 @@ class LawsTest {
                 new StopServer(new ServerName("emea_9"), Role.REPLACEMENT));
     }
 
-    private static void broken(World world, Law law, int step, String words, Action... plan) {
+    private static void broken(World world, SafetyRule law, int step, String words, Action... plan) {
         assertThat(found(world, plan))
                 .as("%s", List.of(plan))
                 .anyMatch(

@@ -66,12 +66,12 @@ class MeasuredElectionsTest {
     private static Map<String, Object> prover(ServerVersion version) {
         Generation generation = Generation.of(version);
         int standIns = 0;
-        while (!new Ballot(generation, MEMBERS, MEMBERS, 0, ALIVE, standIns, 0).elects()) {
+        while (!new ElectionModel(generation, MEMBERS, MEMBERS, 0, ALIVE, standIns, 0).elects()) {
             standIns++;
         }
         return table(
-                new Ballot(generation, MEMBERS, MEMBERS, 0, ALIVE, 0, 1).elects(),
-                new Ballot(generation, MEMBERS, MEMBERS, 0, ALIVE, 0, 3).elects(),
+                new ElectionModel(generation, MEMBERS, MEMBERS, 0, ALIVE, 0, 1).elects(),
+                new ElectionModel(generation, MEMBERS, MEMBERS, 0, ALIVE, 0, 3).elects(),
                 standIns,
                 generation == Generation.RESCUE);
     }

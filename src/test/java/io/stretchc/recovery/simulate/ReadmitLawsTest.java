@@ -41,14 +41,14 @@ class ReadmitLawsTest {
 
     @Test
     void aLeaderThatRemembersTheRemovalRefusesTheName() {
-        broken(Law.WORKS, 1, "not admitted again under that name", START, FOO, VERIFY);
-        broken(Law.WORKS, 2, "not admitted again under that name", RESTART, START, FOO, VERIFY);
-        broken(Law.WORKS, 2, "not admitted again under that name", LEAD, START, FOO, VERIFY);
+        broken(SafetyRule.WORKS, 1, "not admitted again under that name", START, FOO, VERIFY);
+        broken(SafetyRule.WORKS, 2, "not admitted again under that name", RESTART, START, FOO, VERIFY);
+        broken(SafetyRule.WORKS, 2, "not admitted again under that name", LEAD, START, FOO, VERIFY);
     }
 
     @Test
     void whoIsNotBackInTheEnd() {
-        broken(Law.END, 4, "us_1 is not a running member of the meta group", RESTART, LEAD, VERIFY);
+        broken(SafetyRule.END, 4, "us_1 is not a running member of the meta group", RESTART, LEAD, VERIFY);
     }
 
     @Test
@@ -56,8 +56,9 @@ class ReadmitLawsTest {
         Action remove = new RemovePeer(new ServerName("us_3"));
 
         assertThat(found("2.10.27", RESTART, LEAD, START, FOO, remove, VERIFY))
-                .anyMatch(v -> v.law() == Law.NOT_OURS && v.step() == 5)
-                .anyMatch(v -> v.law() == Law.END && v.sentence().contains("us_3 was a member of the meta group"));
+                .anyMatch(v -> v.law() == SafetyRule.NOT_OURS && v.step() == 5)
+                .anyMatch(
+                        v -> v.law() == SafetyRule.END && v.sentence().contains("us_3 was a member of the meta group"));
     }
 
     @Test
@@ -69,7 +70,7 @@ class ReadmitLawsTest {
         var plan = List.<Action>of(new TakeCensus(List.of()), new RestartServer(new ServerName("us_2"), Role.SERVER));
 
         assertThat(Bare.prove(wanting, plan, List.of(), READMIT).violations())
-                .anyMatch(v -> v.law() == Law.RESTART && v.sentence().contains("foo"));
+                .anyMatch(v -> v.law() == SafetyRule.RESTART && v.sentence().contains("foo"));
     }
 
     @Test
@@ -78,7 +79,7 @@ class ReadmitLawsTest {
         var plan = List.<Action>of(new TakeCensus(List.of()), new RestartServer(new ServerName("emea_2"), Role.SERVER));
 
         assertThat(Bare.prove(two, plan, List.of(), READMIT).violations())
-                .anyMatch(v -> v.law() == Law.RESTART && v.sentence().contains("meta group"));
+                .anyMatch(v -> v.law() == SafetyRule.RESTART && v.sentence().contains("meta group"));
     }
 
     @Test
@@ -93,7 +94,7 @@ class ReadmitLawsTest {
                 VERIFY);
 
         assertThat(Bare.prove(world, plan, List.of(), new Scenario.Purge()).violations())
-                .anyMatch(v -> v.law() == Law.ONE_CHANGE);
+                .anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE);
     }
 
     private static World removed(String version) {
@@ -117,7 +118,7 @@ class ReadmitLawsTest {
         return Bare.prove(removed(version), plan, List.of(), READMIT).violations();
     }
 
-    private static void broken(Law law, int step, String sentence, Action... rest) {
+    private static void broken(SafetyRule law, int step, String sentence, Action... rest) {
         assertThat(found("2.10.27", rest))
                 .anyMatch(
                         v -> v.law() == law && v.step() == step && v.sentence().contains(sentence));

@@ -45,7 +45,7 @@ class SimulatorTest {
     @Test
     void changedPlansAreFoundOrHarmless(TestReporter reporter) {
         int clean = 0;
-        var caught = new EnumMap<Law, Integer>(Law.class);
+        var caught = new EnumMap<SafetyRule, Integer>(SafetyRule.class);
         for (String version : List.of("2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.14.0", "2.15.1")) {
             World world = Worlds.walkthrough(version).lose("us").world();
             List<Action> plan = Canonical.recover(world, US).orElseThrow();
@@ -60,7 +60,13 @@ class SimulatorTest {
             }
         }
         reporter.publishEntry("changed plans", clean + " still prove clean, caught " + caught);
-        assertThat(caught).containsKeys(Law.CENSUS, Law.ATTESTATION, Law.WORKS, Law.ONE_CHANGE, Law.END);
+        assertThat(caught)
+                .containsKeys(
+                        SafetyRule.CENSUS,
+                        SafetyRule.ATTESTATION,
+                        SafetyRule.WORKS,
+                        SafetyRule.ONE_CHANGE,
+                        SafetyRule.END);
     }
 
     private static List<List<Action>> changed(List<Action> plan) {
@@ -92,7 +98,7 @@ class SimulatorTest {
 
         assertThat(proof.violations()).isEmpty();
         assertThat(proof.prefixes()).isGreaterThan(20_000);
-        assertThat(Shapes.of(world, Bare.steps(plan), List.of()))
+        assertThat(StreamEquivalenceClasses.of(world, Bare.steps(plan), List.of()))
                 .singleElement()
                 .satisfies(s -> assertThat(s.start().streams()).hasSize(3));
     }
@@ -107,7 +113,7 @@ class SimulatorTest {
         World world = worlds.lose("us").world();
         List<Step> plan = Bare.steps(Canonical.recover(world, US).orElseThrow());
 
-        List<Shapes> parts = Shapes.of(world, plan, Canonical.losses(world));
+        List<StreamEquivalenceClasses> parts = StreamEquivalenceClasses.of(world, plan, Canonical.losses(world));
 
         assertThat(parts)
                 .hasSize(4)

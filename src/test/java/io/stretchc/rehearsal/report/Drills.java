@@ -4,7 +4,7 @@ import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.ClientView;
 import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
-import io.stretchc.lab.ledger.LedgerFault;
+import io.stretchc.lab.ledger.LedgerException;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.ledger.StreamView;
@@ -32,7 +32,7 @@ public final class Drills {
                 List.of(new Header.Writer("a", "us", "A"), new Header.Writer("b", "us", "B")));
         try {
             return new ClientView(new LedgerIndex(header));
-        } catch (LedgerFault e) {
+        } catch (LedgerException e) {
             throw new AssertionError(e);
         }
     }
@@ -42,7 +42,7 @@ public final class Drills {
         try {
             view.book().add(new LedgerEntry.Attempt(entry.at(), entry.writer(), entry.counter()));
             view.book().add(entry);
-        } catch (LedgerFault e) {
+        } catch (LedgerException e) {
             throw new AssertionError(e);
         }
     }

@@ -1,0 +1,27 @@
+package io.stretchc.application.session;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.SplitBrain;
+import io.stretchc.nats.Greetings;
+import io.stretchc.nats.Logins;
+import io.stretchc.recovery.run.Clock;
+import java.util.Optional;
+
+/** Checks for a split-brain on behalf of a command that observes the cluster through its own connection. */
+public final class SplitBrainPreflight {
+    private final PartitionSearch search;
+    private final Greetings given;
+    private final Greetings others;
+
+    /** Begins to probe all addresses, so that the wait for a dead site passes while the cluster is observed. */
+    public SplitBrainPreflight(LiveTopology topology, Logins logins, Clock clock) {
+        search = new PartitionSearch(topology.topology(), topology.lab(), logins, clock);
+        given = search.probeGiven();
+        others = search.probeOthers();
+    }
+
+    /** Why nothing may be changed, and what to do; empty unless the observed servers are one side of a split-brain. */
+    public Optional<String> refusal(ClusterSnapshot seen) {
+        return search.around(seen, () -> given, () -> others).splitBrain().map(SplitBrain::refusal);
+    }
+}

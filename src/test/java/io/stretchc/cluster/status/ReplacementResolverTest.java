@@ -1,0 +1,102 @@
+package io.stretchc.cluster.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.cluster.snapshot.Census;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A site that came back under other names. */
+class ReplacementResolverTest {
+    private static World replaced() {
+        World world = World.healthy();
+        world.killed("us_1", "us_2", "us_3");
+        world.started("us_1.1").started("us_2.1").started("us_3.1");
+        world.counting(6, "emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
+        world.claimedBy("emea_1");
+        return world;
+    }
+
+    @Test
+    void replacementsTakeThePlaceOfServersThatAreGone() {
+        ReplacementResolver now =
+                ReplacementResolver.of(World.TOPOLOGY, replaced().look());
+
+        assertThat(now.topology().backbone().voters().stream()
+                        .map(ServerModel::name)
+                        .map(Object::toString))
+                .containsExactly("emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
+        assertThat(now.topology().backbone().reserves().stream()
+                        .map(ServerModel::name)
+                        .map(Object::toString))
+                .doesNotContain("us_1.1", "us_2.1", "us_3.1");
+        assertThat(now.notes()).hasSize(1);
+        assertThat(now.notes().get(0))
+                .contains("`us`", "`us_1.1`, `us_2.1`, `us_3.1`", "`{ name: us_1, generation: 1, ... }`");
+        var cluster = now.topology().backbone();
+        var roll = new Census.Roll(
+                cluster.name(),
+                cluster.servers().stream().map(ServerModel::name).toList(),
+                java.util.List.of());
+        assertThat(Census.of(replaced().look(), roll).missing()).isEmpty();
+        assertThat(Census.of(replaced().look(), roll).strangers()).isEmpty();
+    }
+
+    /** One of them was added after the site had come back before. */
+    @Test
+    void theServersOfASiteMayHaveDifferentGenerations() {
+        ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH
+                .replace("{ name: us_1,", "{ name: us_1, generation: 1,")
+                .replace("{ name: us_2,", "{ name: us_2, generation: 1,"));
+        World world = World.healthy().killed("us_1", "us_2", "us_3");
+        world.started("us_1.2").started("us_2.2").started("us_3.1");
+        world.counting(6, "emea_1", "emea_2", "emea_3", "us_1.2", "us_2.2", "us_3.1");
+
+        ReplacementResolver now = ReplacementResolver.of(topology, world.look());
+
+        assertThat(now.topology().backbone().servers())
+                .extracting(s -> s.name().text())
+                .containsExactlyInAnyOrder("emea_1", "emea_2", "emea_3", "us_1.2", "us_2.2", "us_3.1");
+        assertThat(topology.backbone().replacements("us_1.1"))
+                .extracting(s -> s.name().text())
+                .containsExactly("us_1.2");
+    }
+
+    @Test
+    void nobodyMissesThemUnderTheirOldNames() {
+        World world = replaced().gap("server us_1", "did not answer").gap("server us_1.2", "did not answer");
+        var there = ReplacementResolver.of(World.TOPOLOGY, world.look()).topology();
+
+        assertThat(StatusReader.read(there, world.look(), null, "stretch.yaml", List.of())
+                        .warnings())
+                .filteredOn(w -> w.startsWith("Not seen"))
+                .containsExactly("Not seen: server us_1.2: did not answer");
+    }
+
+    @Test
+    void nothingChangesWhileAServerOfTheSiteIsThere() {
+        World world = replaced();
+        world.started("us_2");
+
+        assertThat(ReplacementResolver.of(World.TOPOLOGY, world.look()).topology())
+                .isEqualTo(World.TOPOLOGY);
+        assertThat(ReplacementResolver.of(World.TOPOLOGY, World.healthy().look())
+                        .topology())
+                .isEqualTo(World.TOPOLOGY);
+        assertThat(ReplacementResolver.of(World.TOPOLOGY, World.healthy().look())
+                        .notes())
+                .isEmpty();
+    }
+
+    @Test
+    void aSiteThatIsGoneAndNotReplacedIsStillTheTopologys() {
+        World world = World.healthy();
+        world.killed("us_1", "us_2", "us_3").leaderless();
+
+        assertThat(ReplacementResolver.of(World.TOPOLOGY, world.look()).topology())
+                .isEqualTo(World.TOPOLOGY);
+    }
+}

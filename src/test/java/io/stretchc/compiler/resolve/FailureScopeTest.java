@@ -1,0 +1,75 @@
+package io.stretchc.compiler.resolve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.language.topology.SiteName;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class FailureScopeTest {
+    private static final ResolvedTopology TOPOLOGY = Topologies.resolve(Topologies.STRETCH);
+
+    @Test
+    void theNameHasEachPartOnceAndInOrder() {
+        assertThat(FailureScope.named(List.of("us_2, emea_1", "us_2", "us_1")))
+                .isEqualTo(new SiteName("emea_1,us_1,us_2"));
+    }
+
+    @Test
+    void theServersAreASiteAndTheOthersStay() {
+        SiteName lost = new SiteName("emea_1,us_1");
+        ResolvedTopology there = FailureScope.in(TOPOLOGY, lost);
+
+        assertThat(in(there, "emea_1")).isEqualTo(lost);
+        assertThat(in(there, "us_1")).isEqualTo(lost);
+        assertThat(in(there, "us_2")).isEqualTo(new SiteName("us"));
+        assertThat(in(there, "us_1.1")).as("the replacement of a lost server").isEqualTo(lost);
+        assertThat(in(there, "us_2.1")).isEqualTo(new SiteName("us"));
+        assertThat(in(there, "us_4")).as("an arbiter of a site that is left").isEqualTo(new SiteName("us"));
+        assertThat(there.source().sites())
+                .extracting(s -> s.name().text())
+                .containsExactly("us", "emea", "emea_1,us_1");
+        assertThat(there.backbone().servers()).hasSameSizeAs(TOPOLOGY.backbone().servers());
+    }
+
+    @Test
+    void aWholeSiteGoesWithItsReserves() {
+        SiteName lost = new SiteName("emea_1,us");
+        ResolvedTopology there = FailureScope.in(TOPOLOGY, lost);
+
+        assertThat(in(there, "us_4")).isEqualTo(lost);
+        assertThat(in(there, "us_3")).isEqualTo(lost);
+        assertThat(in(there, "emea_4")).isEqualTo(new SiteName("emea"));
+        assertThat(there.source().sites())
+                .as("placements still name the site, which has no server left")
+                .extracting(s -> s.name().text())
+                .containsExactly("us", "emea", "emea_1,us");
+    }
+
+    @Test
+    void aSiteOfThatNameStaysWhatItIsAndUnknownNamesAreTold() {
+        assertThat(FailureScope.in(TOPOLOGY, new SiteName("us"))).isSameAs(TOPOLOGY);
+        assertThat(FailureScope.in(TOPOLOGY, new SiteName("us_1,us_9"))).isSameAs(TOPOLOGY);
+        assertThat(FailureScope.unknown(TOPOLOGY, new SiteName("us_1,us_9,mars")))
+                .containsExactly("mars", "us_9");
+    }
+
+    @Test
+    void anArbiterCanBeLostToo() {
+        SiteName lost = new SiteName("emea_1,emea_4");
+
+        assertThat(FailureScope.unknown(TOPOLOGY, lost)).isEmpty();
+        assertThat(in(FailureScope.in(TOPOLOGY, lost), "emea_4")).isEqualTo(lost);
+    }
+
+    private static @Nullable SiteName in(ResolvedTopology topology, String name) {
+        return topology.backbone()
+                .all()
+                .filter(s -> s.name().text().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .site();
+    }
+}
