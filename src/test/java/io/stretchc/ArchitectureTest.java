@@ -88,7 +88,7 @@ class ArchitectureTest {
             "change.diff",
             "change.stop",
             "change.survival",
-            "rehearsal.night",
+            "drill.random",
             "rehearsal.report",
             "render");
 

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.imported.ConfFiles;
+import io.stretchc.application.importer.ConfFiles;
 import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.plan.RecoveryPreviews;
 import io.stretchc.application.session.CommandExitException;

@@ -1,15 +1,15 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.rehearsal.DrillRun;
-import io.stretchc.application.rehearsal.DrillScenario;
+import io.stretchc.application.drill.DrillRun;
+import io.stretchc.application.drill.DrillScenario;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.drill.render.DrillJunit;
+import io.stretchc.drill.render.DrillView;
+import io.stretchc.drill.report.DrillReport;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.rehearsal.report.DrillReport;
-import io.stretchc.render.DrillJunit;
-import io.stretchc.render.DrillView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

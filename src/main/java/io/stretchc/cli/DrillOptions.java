@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.rehearsal.DrillRequest;
-import io.stretchc.application.rehearsal.DrillScenario;
-import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.application.drill.DrillRequest;
+import io.stretchc.application.drill.DrillScenario;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownReleases;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.rehearsal.CommandLineProgram;
-import io.stretchc.application.rehearsal.DrillRequest;
+import io.stretchc.application.drill.CommandLineProgram;
+import io.stretchc.application.drill.DrillRequest;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.lab.process.LocalServerException;
-import io.stretchc.rehearsal.report.DrillReport;
-import io.stretchc.render.DrillText;
-import io.stretchc.render.DrillView;
+import io.stretchc.drill.render.DrillText;
+import io.stretchc.drill.render.DrillView;
+import io.stretchc.drill.report.DrillReport;
+import io.stretchc.driver.process.LocalServerException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

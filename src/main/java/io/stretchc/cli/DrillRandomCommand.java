@@ -1,11 +1,11 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.rehearsal.DrillRun;
+import io.stretchc.application.drill.DrillRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.drill.report.DrillReport;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.rehearsal.report.DrillReport;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.imported.ImportRun;
+import io.stretchc.application.importer.ImportRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.observe.QueryFault;

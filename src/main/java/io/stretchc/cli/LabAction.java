@@ -3,10 +3,10 @@ package io.stretchc.cli;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Labs;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.lab.process.LocalServer;
-import io.stretchc.lab.process.LocalServerException;
 import java.util.ArrayList;
 import java.util.List;
 

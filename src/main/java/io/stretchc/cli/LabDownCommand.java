@@ -2,10 +2,10 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
-import io.stretchc.lab.process.LocalServerException;
 import java.util.List;
 import java.util.Optional;
 

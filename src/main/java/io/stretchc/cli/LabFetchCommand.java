@@ -4,11 +4,11 @@ import static io.stretchc.platform.json.JsonResult.fields;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.lab.binary.BinaryException;
-import io.stretchc.lab.binary.BinaryFinder;
-import io.stretchc.lab.binary.ServerBinary;
-import io.stretchc.lab.binary.SourceName;
-import io.stretchc.lab.binary.WantedVersion;
+import io.stretchc.binary.BinaryException;
+import io.stretchc.binary.BinaryFinder;
+import io.stretchc.binary.ServerBinary;
+import io.stretchc.binary.SourceName;
+import io.stretchc.binary.WantedVersion;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import java.time.InstantSource;

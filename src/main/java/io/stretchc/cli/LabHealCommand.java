@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LocalServerException;
 import java.util.List;
 
 /** {@code stretchc lab heal}: the end of a partition. */

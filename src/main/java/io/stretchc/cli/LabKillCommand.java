@@ -1,9 +1,9 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.driver.process.Processes;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LocalServerException;
-import io.stretchc.lab.process.Processes;
 import io.stretchc.lab.process.Targets;
 import java.util.List;
 

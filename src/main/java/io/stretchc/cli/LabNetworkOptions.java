@@ -1,7 +1,7 @@
 package io.stretchc.cli;
 
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Distance;
-import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Age;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LocalServer;
-import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Targets;
 import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;

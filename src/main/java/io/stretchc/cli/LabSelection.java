@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Labs;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.language.diag.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;

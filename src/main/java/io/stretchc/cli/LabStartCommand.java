@@ -2,12 +2,12 @@ package io.stretchc.cli;
 
 import io.stretchc.application.lab.Readiness;
 import io.stretchc.application.session.Console;
-import io.stretchc.lab.binary.BinaryException;
-import io.stretchc.lab.binary.BinaryFinder;
-import io.stretchc.lab.binary.WantedVersion;
+import io.stretchc.binary.BinaryException;
+import io.stretchc.binary.BinaryFinder;
+import io.stretchc.binary.WantedVersion;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LocalServer;
-import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.lab.process.Targets;
 import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;

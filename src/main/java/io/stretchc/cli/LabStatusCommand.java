@@ -4,8 +4,8 @@ import io.stretchc.application.lab.LabView;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Labs;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.lab.process.LocalServerException;
 import java.util.List;
 
 /** {@code stretchc lab status}: the processes of labs. */

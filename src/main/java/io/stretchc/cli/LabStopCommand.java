@@ -1,10 +1,10 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.driver.process.Processes;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LocalServer;
-import io.stretchc.lab.process.LocalServerException;
-import io.stretchc.lab.process.Processes;
 import io.stretchc.lab.process.Targets;
 import java.time.Duration;
 import java.util.List;

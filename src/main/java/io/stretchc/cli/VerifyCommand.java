@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.imported.RunningSettings;
+import io.stretchc.application.importer.RunningSettings;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveSource;

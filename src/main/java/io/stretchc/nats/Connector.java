@@ -263,7 +263,7 @@ public final class Connector {
                 .collect(Collectors.joining(", "));
     }
 
-    static void close(Connection connection) {
+    public static void close(Connection connection) {
         try {
             connection.close();
         } catch (InterruptedException e) {

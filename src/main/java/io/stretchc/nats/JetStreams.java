@@ -23,34 +23,34 @@ import java.util.function.Supplier;
  * JetStream requests of an account. They are repeated until they are answered, since a cluster does not answer between
  * two leaders.
  */
-record JetStreams(Connection connection, String apiPrefix) {
+public record JetStreams(Connection connection, String apiPrefix) {
     private static final Duration ANSWER = Duration.ofSeconds(4);
     private static final int NOT_FOUND = 10059;
     private static final int NO_JETSTREAM = 10039;
 
     /** The name of the connected cluster; empty if the server has none. */
-    String cluster() {
+    public String cluster() {
         String name = connection.getServerInfo().getCluster();
         return name == null ? "" : name;
     }
 
     /** The content of a message. */
-    static String text(Message message) {
+    public static String text(Message message) {
         return new String(message.getData(), StandardCharsets.UTF_8);
     }
 
     /** The subject of a request. */
-    String api(String rest) {
+    public String api(String rest) {
         return apiPrefix + "." + rest;
     }
 
     /** The management requests of the library. */
-    JetStreamManagement manage() throws IOException {
+    public JetStreamManagement manage() throws IOException {
         return connection.jetStreamManagement(options());
     }
 
     /** The messages of a pull consumer. */
-    JetStreamSubscription messages(String stream, String consumer) throws IOException, JetStreamApiException {
+    public JetStreamSubscription messages(String stream, String consumer) throws IOException, JetStreamApiException {
         return connection.jetStream(options()).subscribe(null, PullSubscribeOptions.fastBind(stream, consumer));
     }
 
@@ -60,7 +60,7 @@ record JetStreams(Connection connection, String apiPrefix) {
     }
 
     /** The sequence up to which a consumer has every message acknowledged; empty if its leader does not answer. */
-    OptionalLong floor(String stream, String consumer) {
+    public OptionalLong floor(String stream, String consumer) {
         try {
             ConsumerInfo info = manage().getConsumerInfo(stream, consumer);
             return OptionalLong.of(info.getAckFloor().getStreamSequence());
@@ -70,7 +70,7 @@ record JetStreams(Connection connection, String apiPrefix) {
     }
 
     /** A stream; empty if there is no stream of this name. */
-    Optional<StreamInfo> stream(String name, Duration patience) throws QueryFault {
+    public Optional<StreamInfo> stream(String name, Duration patience) throws QueryFault {
         return retry("The stream " + Messages.of(name), patience, () -> {
             try {
                 return Optional.of(manage().getStreamInfo(name));
@@ -84,12 +84,12 @@ record JetStreams(Connection connection, String apiPrefix) {
     }
 
     /** A request of the library. */
-    interface Request<T> {
+    public interface Request<T> {
         T make() throws IOException, JetStreamApiException;
     }
 
     /** Repeats a request until there is an answer. A refusal that will not change is a fault at once. */
-    <T> T retry(String what, Duration patience, Request<T> request) throws QueryFault {
+    public <T> T retry(String what, Duration patience, Request<T> request) throws QueryFault {
         long end = System.nanoTime() + patience.toNanos();
         while (true) {
             String why;

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tls whether its scheme asks for TLS
  */
-record ServerAddress(String host, int port, boolean tls) {
+public record ServerAddress(String host, int port, boolean tls) {
     private static final int USUAL_PORT = 4222;
 
     /** Reads an address. */
-    static ServerAddress of(String url) throws CredentialsException {
+    public static ServerAddress of(String url) throws CredentialsException {
         String text = url.contains("://") ? url : "nats://" + url;
         try {
             var uri = new URI(text.strip());
@@ -47,7 +47,7 @@ record ServerAddress(String host, int port, boolean tls) {
     }
 
     /** An address without user and password, in a form that a message may show. */
-    static String shown(String url) {
+    public static String shown(String url) {
         return Messages.plain(bare(url));
     }
 

@@ -25,7 +25,7 @@ public final class HtmlTemplate {
         this.style = "\n" + style;
     }
 
-    String render(Map<String, ?> values) {
+    public String render(Map<String, ?> values) {
         String hash = Base64.getEncoder().encodeToString(Sha256.bytes(style));
         String policy = "default-src 'none'; style-src 'sha256-" + hash + "'; base-uri 'none'; form-action 'none'";
         return page.render(fields("", values, "style", style, "policy", policy));

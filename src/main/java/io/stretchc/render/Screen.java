@@ -24,7 +24,7 @@ public record Screen(int columns, boolean colour) {
      * @param first what the first line begins with
      * @param rest what the others begin with
      */
-    String paragraph(String first, String rest, String text) {
+    public String paragraph(String first, String rest, String text) {
         return broken(first, rest, text, columns == 0 ? SENTENCE : columns);
     }
 

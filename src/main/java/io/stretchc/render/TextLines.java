@@ -6,18 +6,18 @@ import io.stretchc.language.diag.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** A text that grows line by line. */
-final class TextLines {
+public final class TextLines {
     private final StringBuilder text = new StringBuilder();
 
     /** Adds a line with values in its places, as {@link Messages#text} puts them there. Blanks at its beginning stay. */
     @FormatMethod
-    TextLines line(@FormatString String line, @Nullable Object... values) {
+    public TextLines line(@FormatString String line, @Nullable Object... values) {
         int indent = line.length() - line.stripLeading().length();
         return add(line.substring(0, indent) + Messages.text(line, values) + "\n");
     }
 
     /** Adds a text that ends its lines itself. */
-    TextLines add(String lines) {
+    public TextLines add(String lines) {
         text.append(lines);
         return this;
     }
@@ -27,7 +27,7 @@ final class TextLines {
         return left <= 0 ? this : add(indent + "and " + left + " more; `--format json` lists all\n");
     }
 
-    void clear() {
+    public void clear() {
         text.setLength(0);
     }
 

@@ -1,8 +1,8 @@
 package io.stretchc.real;
 
-import io.stretchc.lab.binary.BinaryException;
-import io.stretchc.lab.binary.BinaryFinder;
-import io.stretchc.lab.binary.WantedVersion;
+import io.stretchc.binary.BinaryException;
+import io.stretchc.binary.BinaryFinder;
+import io.stretchc.binary.WantedVersion;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.ConcurrentHashMap;

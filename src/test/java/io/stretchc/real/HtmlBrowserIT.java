@@ -3,13 +3,13 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.stretchc.drill.render.HtmlDrill;
+import io.stretchc.drill.report.DrillReport;
+import io.stretchc.drill.report.Drills;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
-import io.stretchc.rehearsal.report.DrillReport;
-import io.stretchc.rehearsal.report.Drills;
-import io.stretchc.render.HtmlDrill;
 import io.stretchc.render.HtmlTemplate;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

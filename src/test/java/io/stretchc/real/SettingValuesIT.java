@@ -2,10 +2,10 @@ package io.stretchc.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.lab.binary.ProcessResult;
-import io.stretchc.lab.binary.ProcessRunner;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.ValueType;
 import java.io.IOException;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The plan as a page: all of it there, nothing from outside, nothing of it read as markup. */
-class HtmlPlanTest {
+public class HtmlPlanTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.8", "2.12.15", "2.15.1"})
     void everyStepWarningAndLossIsThere(String version) {
@@ -168,7 +168,7 @@ class HtmlPlanTest {
         return HtmlPlan.render(view, template("plan"));
     }
 
-    static HtmlTemplate template(String name) {
+    public static HtmlTemplate template(String name) {
         Path from = Path.of("src/main/resources/io/stretchc/render");
         try {
             return new HtmlTemplate(

@@ -15,7 +15,7 @@ import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ShownWord;
-import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.CredentialsException;

@@ -1,6 +1,6 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.application.imported.RunningSettings;
+import io.stretchc.application.importer.RunningSettings;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExpectedDigests;
 import io.stretchc.application.session.LiveTopology;

@@ -2,9 +2,9 @@ package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.EmptyStoreConfirmation;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.lifecycle.EmptyStoreConfirmation;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StartServer;

@@ -2,11 +2,11 @@ package io.stretchc.application.backup;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.backups.store.BackupException;
+import io.stretchc.binary.ServerBinary;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.lab.binary.ServerBinary;
-import io.stretchc.lab.process.LocalServer;
-import io.stretchc.lab.process.LocalServerException;
-import io.stretchc.lab.process.Processes;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.driver.process.Processes;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.Login;

@@ -4,10 +4,10 @@ import static io.stretchc.platform.json.JsonResult.all;
 import static io.stretchc.platform.json.JsonResult.fields;
 
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.Processes;
 import io.stretchc.lab.process.Distance;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.lab.process.LocalServer;
-import io.stretchc.lab.process.Processes;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.render.Columns;

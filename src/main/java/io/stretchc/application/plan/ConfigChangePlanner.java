@@ -1,7 +1,7 @@
 package io.stretchc.application.plan;
 
-import io.stretchc.application.imported.ConfFiles;
-import io.stretchc.application.imported.ReportedServers;
+import io.stretchc.application.importer.ConfFiles;
+import io.stretchc.application.importer.ReportedServers;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -22,12 +22,12 @@ import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.conf.ConfException;
-import io.stretchc.compiler.imported.ServerConf;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.process.LocalServerException;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.importer.ServerConf;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;

@@ -14,7 +14,7 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.ScenarioSelector;
+import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
 import io.stretchc.recovery.simulate.Simulator;
 import java.util.ArrayList;
 import java.util.List;

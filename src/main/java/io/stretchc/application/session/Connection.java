@@ -2,8 +2,8 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.lab.process.LocalServerException;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Logins;
 import java.util.Map;

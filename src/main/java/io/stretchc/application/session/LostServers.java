@@ -3,7 +3,7 @@ package io.stretchc.application.session;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.process.LocalServer;
+import io.stretchc.driver.process.LocalServer;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;

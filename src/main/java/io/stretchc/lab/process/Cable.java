@@ -1,6 +1,8 @@
 package io.stretchc.lab.process;
 
-import io.stretchc.lab.binary.ProcessResult;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.driver.process.Processes;
+import io.stretchc.platform.process.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

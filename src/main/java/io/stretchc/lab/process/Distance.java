@@ -1,6 +1,7 @@
 package io.stretchc.lab.process;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.driver.process.LocalServerException;
 import java.math.BigDecimal;
 import java.time.Duration;
 

@@ -1,5 +1,7 @@
 package io.stretchc.lab.process;
 
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.driver.process.Processes;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.Directories;
 import io.stretchc.platform.system.OwnerOnly;

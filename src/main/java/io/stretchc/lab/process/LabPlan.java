@@ -1,10 +1,12 @@
 package io.stretchc.lab.process;
 
+import io.stretchc.binary.ServerBinary;
 import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.binary.ServerBinary;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.platform.hash.Sha256;

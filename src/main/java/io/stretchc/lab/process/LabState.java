@@ -1,6 +1,7 @@
 package io.stretchc.lab.process;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.driver.process.LocalServer;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

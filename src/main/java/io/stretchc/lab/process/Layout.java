@@ -4,6 +4,8 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.Ports;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,9 +1,11 @@
 package io.stretchc.lab.process;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.stretchc.lab.binary.ProcessResult;
-import io.stretchc.lab.binary.ProcessRunner;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.platform.hash.Sha256;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.process.ProcessRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,8 @@
 package io.stretchc.lab.process;
 
-import io.stretchc.lab.binary.ProcessResult;
-import io.stretchc.lab.binary.ProcessRunner;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.process.ProcessRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

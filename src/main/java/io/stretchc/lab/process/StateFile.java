@@ -5,6 +5,8 @@ import io.stretchc.codec.FormatException;
 import io.stretchc.codec.JsonTree;
 import io.stretchc.codec.Mapping;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.OwnerOnly;

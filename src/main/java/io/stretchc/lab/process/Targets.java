@@ -1,6 +1,8 @@
 package io.stretchc.lab.process;
 
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import java.util.ArrayList;

@@ -35,7 +35,7 @@ public record PlanInput(
         SortedMap<StreamId, Backup> backups,
         List<String> unused) {
     /** The same input for the topology as it runs: replacements stand for the servers that they replaced. */
-    PlanInput asItRuns() {
+    public PlanInput asItRuns() {
         return with(ReplacementResolver.of(topology, snapshot).topology());
     }
 

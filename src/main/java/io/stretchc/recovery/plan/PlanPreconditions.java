@@ -43,9 +43,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All that can stand in the way of a plan before its steps are chosen, each with the plans that it stops. */
-final class PlanPreconditions extends RejoinPreconditions {
+public final class PlanPreconditions extends RejoinPreconditions {
     /** What a plan is for. A restore under the same names is a readmission. */
-    enum Purpose {
+    public enum Purpose {
         /** The plan that is due, which is not known yet. */
         ANY,
         /** No stream moves to other servers, as when one is filled again, or when nothing is to be done. */
@@ -152,7 +152,7 @@ final class PlanPreconditions extends RejoinPreconditions {
     }
 
     /** The reasons why there can be no plan; none if it is possible. */
-    static List<Refusal> refusals(Purpose purpose, PlanningContext facts) {
+    public static List<Refusal> refusals(Purpose purpose, PlanningContext facts) {
         return new PlanPreconditions(purpose, facts, List.of(), ReturningServers.NONE, null).all();
     }
 

@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The facts that a plan rests on, from topology and snapshot: which servers answer, which are members, and which belong to the site that the plan is about. */
-final class PlanningContext {
+public final class PlanningContext {
     final PlanInput input;
-    final Topology topology;
+    public final Topology topology;
     /** The streams as the topology declares them. */
     final Declared wanted;
 
@@ -50,17 +50,17 @@ final class PlanningContext {
     final boolean membersKnown;
     private final List<ServerName> partners;
     private final boolean sharesMetaGroup;
-    final ClusterSnapshot snapshot;
+    public final ClusterSnapshot snapshot;
     /** The oldest version that answers, which limits what the cluster can do. */
     final ServerVersion version;
 
-    final Census census;
+    public final Census census;
     /** Servers that answer, are not arbiters and do not belong to the site: they can hold streams. */
     final List<ServerName> survivors;
 
     private @Nullable List<StreamAssessment> streams;
 
-    PlanningContext(PlanInput input, @Nullable SiteName site) {
+    public PlanningContext(PlanInput input, @Nullable SiteName site) {
         this.input = input;
         topology = input.topology().source();
         wanted = new Declared(input.topology());
@@ -102,7 +102,7 @@ final class PlanningContext {
         return site != null && site.equals(other);
     }
 
-    ClusterModel cluster() {
+    public ClusterModel cluster() {
         return input.topology().backbone();
     }
 
@@ -119,7 +119,7 @@ final class PlanningContext {
     }
 
     /** The streams as they are now, by account and name. */
-    List<StreamAssessment> streams() {
+    public List<StreamAssessment> streams() {
         if (streams == null) {
             streams = snapshot.streams().stream()
                     .map(s -> StreamAssessment.of(s, this))
@@ -129,7 +129,7 @@ final class PlanningContext {
     }
 
     /** Those of which this is true. */
-    Stream<StreamAssessment> streams(Predicate<StreamAssessment> which) {
+    public Stream<StreamAssessment> streams(Predicate<StreamAssessment> which) {
         return streams().stream().filter(which);
     }
 
@@ -139,12 +139,12 @@ final class PlanningContext {
     }
 
     /** Those that are named, or all if none is. */
-    List<StreamAssessment> streams(List<StreamId> named) {
+    public List<StreamAssessment> streams(List<StreamId> named) {
         return streams(f -> named.isEmpty() || named.contains(f.id())).toList();
     }
 
     /** The releases that the servers run, with and without JetStream, the oldest first. */
-    List<ServerVersion> releases() {
+    public List<ServerVersion> releases() {
         return Stream.concat(answering.values().stream(), plain.values().stream())
                 .map(ServerState::version)
                 .distinct()
@@ -170,7 +170,7 @@ final class PlanningContext {
      * The meta leader: a server that claims to lead, while enough members answer to decide. A leader that lost its followers still claims to lead for 10 to 20 s (seen on 2.10.27 and 2.15.1), and can decide nothing.
      */
     @Nullable
-    ServerName leader() {
+    public ServerName leader() {
         if (snapshot.ungrouped()) {
             return answering.isEmpty() ? null : answering.firstKey(); // it decides alone
         }
@@ -185,7 +185,7 @@ final class PlanningContext {
     }
 
     /** Returns whether servers of other clusters vote in the meta group, or may: gateways make one group of them. */
-    boolean sharesMetaGroup() {
+    public boolean sharesMetaGroup() {
         return sharesMetaGroup;
     }
 
@@ -199,7 +199,7 @@ final class PlanningContext {
     }
 
     /** Returns whether there is a leader, or enough members answer to elect one without help. */
-    boolean quorate() {
+    public boolean quorate() {
         return leader() != null
                 || votes(voters()) >= snapshot.quorum()
                 || votes(aliveMembers()) == snapshot.meta().size();
@@ -232,7 +232,7 @@ final class PlanningContext {
     }
 
     /** The servers that the topology declares as members. */
-    List<ServerName> declared() {
+    public List<ServerName> declared() {
         return ServerModel.names(cluster().voters());
     }
 
@@ -242,11 +242,11 @@ final class PlanningContext {
     }
 
     /** Returns whether a server answers, with JetStream on or off. */
-    boolean runs(ServerName server) {
+    public boolean runs(ServerName server) {
         return snapshot.server(server).isPresent();
     }
 
-    Optional<ServerModel> model(ServerName name) {
+    public Optional<ServerModel> model(ServerName name) {
         return Optional.ofNullable(models.get(name));
     }
 
@@ -257,7 +257,7 @@ final class PlanningContext {
     }
 
     /** The replacements of a server that answer. */
-    List<ServerName> replacements(ServerName server) {
+    public List<ServerName> replacements(ServerName server) {
         return alive(ServerModel.names(cluster().replacements(server.text())));
     }
 
@@ -272,7 +272,7 @@ final class PlanningContext {
     }
 
     /** The servers that the topology declares as members in a site. */
-    List<ServerName> declared(Site of) {
+    public List<ServerName> declared(Site of) {
         return declared().stream()
                 .filter(n -> siteOf(n).equals(of.name().text()))
                 .toList();
@@ -315,7 +315,7 @@ final class PlanningContext {
     }
 
     /** Stand-ins that run, with JetStream on or off: they have the names of lost servers, and other tags. */
-    SortedSet<ServerName> standIns() {
+    public SortedSet<ServerName> standIns() {
         return cluster().reserves(Role.STAND_IN).stream()
                 .filter(r -> snapshot.members().stream()
                         .anyMatch(s -> s.name().equals(r.name())
@@ -325,7 +325,7 @@ final class PlanningContext {
     }
 
     /** Arbiters that run, with JetStream on or off. */
-    List<ServerName> runningGuests() {
+    public List<ServerName> runningGuests() {
         return running(s -> role(s.name()) == Role.ARBITER).stream().sorted().toList();
     }
 
@@ -339,12 +339,12 @@ final class PlanningContext {
     }
 
     /** Returns whether a server that answers has a lowered quorum ({@code META.RESCUE}). */
-    boolean rescued() {
+    public boolean rescued() {
         return answering.values().stream().map(s -> s.now().meta()).anyMatch(v -> v != null && v.rescue());
     }
 
     /** Members of the meta group outside the site that do not answer. */
-    List<ServerName> silentMembers() {
+    public List<ServerName> silentMembers() {
         return silentElsewhere(members);
     }
 
@@ -380,7 +380,7 @@ final class PlanningContext {
         return home.isEmpty() ? all : home;
     }
 
-    String siteOf(ServerName name) {
+    public String siteOf(ServerName name) {
         return model(name).map(m -> String.valueOf(m.site())).orElse("");
     }
 

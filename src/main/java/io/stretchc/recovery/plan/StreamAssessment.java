@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param room the bytes that it needs on each server with a replica: what it reserves by its {@code max_bytes}, or what it has
  * @param lost whether a member does not answer or holds no copy, or there are fewer members than there should be
  */
-record StreamAssessment(
+public record StreamAssessment(
         StreamId id,
         StreamState stream,
         int replicas,
@@ -169,7 +169,7 @@ record StreamAssessment(
     }
 
     /** Returns whether some copies are left, but too few to elect a leader. */
-    boolean minority() {
+    public boolean minority() {
         return fate() == Fate.ONE_COPY_ALIVE || fate() == Fate.MINORITY_ALIVE;
     }
 

@@ -4,7 +4,6 @@ import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
 import static io.stretchc.recovery.steps.Trait.KEEPS_LEADER;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
-import io.stretchc.recovery.plan.ExpectedEndState;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;

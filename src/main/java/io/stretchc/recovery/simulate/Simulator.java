@@ -1,7 +1,6 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.ExpectedEndState;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;

@@ -1,7 +1,6 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.ExpectedEndState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.plan.ExpectedEndState;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;

@@ -3,7 +3,7 @@ package io.stretchc.application.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.lab.process.LocalServer;
+import io.stretchc.driver.process.LocalServer;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;

@@ -3,14 +3,16 @@ package io.stretchc.lab.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
+import io.stretchc.binary.Origin;
+import io.stretchc.binary.ServerBinary;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.lab.binary.Origin;
-import io.stretchc.lab.binary.ServerBinary;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tls;

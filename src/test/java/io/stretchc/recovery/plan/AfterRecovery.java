@@ -108,7 +108,7 @@ public final class AfterRecovery {
     }
 
     /** The snapshot of it, minutes later: the meta leader knows who is dead. */
-    static ClusterSnapshot later(World world) {
+    public static ClusterSnapshot later(World world) {
         return later(look(world));
     }
 

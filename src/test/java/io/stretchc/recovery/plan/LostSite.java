@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster that has lost the site {@code us}: what {@link World} shows of it, and what the planner says. */
 public final class LostSite {
-    static final String TEXT = Topologies.STRETCH.replace("placements:\n", """
+    public static final String TEXT = Topologies.STRETCH.replace("placements:\n", """
               - { name: emea_5, ports: { client: 4236, cluster: 4256, monitor: 8236 }, dc: nope }
               - { name: emea_6, ports: { client: 4237, cluster: 4257, monitor: 8237 }, dc: nope }
             stand_ins:
@@ -40,7 +40,7 @@ public final class LostSite {
     static final SiteName SCATTERED = new SiteName("emea_1,us_1,us_2");
 
     /** The topology with a stand-in for each of them, and a placement that the others fill. */
-    static final ResolvedTopology WHOLE = Topologies.resolve(
+    public static final ResolvedTopology WHOLE = Topologies.resolve(
             TEXT.replaceFirst("  server_version: .*\n", "").replace("""
                 placements:
                 """, """
@@ -59,7 +59,7 @@ public final class LostSite {
     /** The same, in which they are a site. */
     static final ResolvedTopology APART = FailureScope.in(WHOLE, SCATTERED);
 
-    static final Plan.Source SOURCE = Topologies.source(TEXT);
+    public static final Plan.Source SOURCE = Topologies.source(TEXT);
 
     private LostSite() {}
 
@@ -69,7 +69,7 @@ public final class LostSite {
     }
 
     /** The same before the loss. */
-    static World whole(String version) {
+    public static World whole(String version) {
         World world = World.healthy();
         var em2 = new World.Stream("emea_2", "emea_3", "us_3");
         em2.placement = List.of("ha:2");
@@ -91,7 +91,7 @@ public final class LostSite {
     }
 
     /** Servers of both sites killed; each stream has a copy on one of the others. */
-    static World scattered(String version) {
+    public static World scattered(String version) {
         World world = World.healthy();
         world.stream("foo").members.clear();
         world.stream("foo").members.addAll(List.of("emea_1", "us_1", "us_3"));

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * members that nobody names, leaders that are missing. Each scenario gets a plan that holds the laws, a refusal with its
  * reason, or nothing to do; never a plan that breaks a law of safety.
  */
-class OddSnapshotsTest {
+public class OddSnapshotsTest {
     private static final List<String> VERSIONS =
             List.of("2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.5", "2.15.1");
 
@@ -74,7 +74,7 @@ class OddSnapshotsTest {
     }
 
     /** The odd snapshot of this seed. An arbiter runs in some, and one server runs another release. */
-    static ClusterSnapshot odd(long seed) {
+    public static ClusterSnapshot odd(long seed) {
         var random = new Random(seed);
         int version = random.nextInt(VERSIONS.size());
         var world = healthy(VERSIONS.get(version));

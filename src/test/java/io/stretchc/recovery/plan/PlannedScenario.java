@@ -129,7 +129,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
     }
 
     /** A plan may count on the servers that the topology has, those too in whose place stand-ins run. */
-    static World counting(World world, ResolvedTopology topology) {
+    public static World counting(World world, ResolvedTopology topology) {
         List<Node> reserves = World.of(AfterRecovery.look(world), topology).reserves();
         return with(world, reserves, world.removed());
     }

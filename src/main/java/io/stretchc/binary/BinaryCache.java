@@ -1,0 +1,145 @@
+package io.stretchc.binary;
+
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.platform.system.Directories;
+import io.stretchc.platform.system.FileHash;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+
+/**
+ * The cache of nats-server binaries: {@code <root>/nats-server/<version>/nats-server}. A file appears there only when
+ * it is complete, executable, and has reported its version. Its SHA-256 stands beside it, in {@code nats-server.sha256},
+ * and is compared before the binary runs again; a binary that somebody put there by hand has none.
+ */
+final class BinaryCache {
+    /**
+     * Locks within this process. A file lock keeps other processes out, but between threads of one process it fails
+     * instead of waiting.
+     */
+    private static final ConcurrentMap<Path, ReentrantLock> THREADS = new ConcurrentHashMap<>();
+
+    private final Path binaries;
+
+    BinaryCache(Path root) {
+        binaries = root.resolve("nats-server");
+    }
+
+    /** Returns the cache that the environment names: {@code STRETCHC_CACHE}, otherwise the user's cache directory. */
+    static BinaryCache of(Map<String, String> environment) throws BinaryException {
+        return Directories.named(environment, "STRETCHC_CACHE", "XDG_CACHE_HOME", ".cache")
+                .map(BinaryCache::new)
+                .orElseThrow(() -> new BinaryException(
+                        "The cache of nats-server binaries has no directory: HOME is not set.",
+                        List.of(),
+                        "Set STRETCHC_CACHE to a directory."));
+    }
+
+    /** Returns the path of the binary of a release. */
+    Path place(ServerVersion version) {
+        return binaries.resolve(version.toString()).resolve("nats-server");
+    }
+
+    /** Returns the releases in the cache, newest first. */
+    List<ServerVersion> versions() {
+        return Directories.list(binaries).stream()
+                .map(d -> Objects.requireNonNull(d.getFileName()).toString())
+                .flatMap(n -> ServerVersion.parse(n).filter(v -> v.toString().equals(n)).stream())
+                .filter(v -> Files.exists(place(v)))
+                .sorted(Comparator.reverseOrder())
+                .toList();
+    }
+
+    /** Work to do while no other process or thread changes the binary of the same release. */
+    interface Work<T> {
+        T run() throws BinaryException;
+    }
+
+    /** Does the work under the lock of the release, and reports progress when it has to wait for the lock. */
+    <T> T alone(ServerVersion version, Consumer<String> progress, Work<T> work) throws BinaryException {
+        Path place = place(version);
+        ReentrantLock threads = THREADS.computeIfAbsent(place, p -> new ReentrantLock());
+        threads.lock();
+        try {
+            Files.createDirectories(Objects.requireNonNull(place.getParent()));
+            try (FileChannel file = FileChannel.open(
+                    place.resolveSibling(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                lock(file, version, progress);
+                return work.run();
+            }
+        } catch (IOException e) {
+            throw unusable(e);
+        } finally {
+            threads.unlock();
+        }
+    }
+
+    /** Locks the file until it is closed. */
+    private static void lock(FileChannel file, ServerVersion version, Consumer<String> progress) throws IOException {
+        if (file.tryLock() == null) {
+            progress.accept("nats-server " + version + ": another process is fetching it; waiting until it has ended");
+            file.lock(); // every source has a time limit, and the lock of a dead process is released
+        }
+    }
+
+    /** Moves a file into the cache if it is the wanted release. The caller must hold the lock ({@link #alone}). */
+    Path install(ServerVersion version, Path file, VersionProbe probe) throws BinarySourceException, IOException {
+        Path place = place(version);
+        Path temporary = Files.createTempFile(Objects.requireNonNull(place.getParent()), ".nats-server-", ".tmp");
+        try {
+            Files.copy(file, temporary, StandardCopyOption.REPLACE_EXISTING);
+            if (Files.getFileStore(temporary).supportsFileAttributeView("posix")) {
+                Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
+            }
+            VersionProbe.Answer answer = probe.ask(temporary);
+            if (!version.equals(answer.version())) {
+                throw new BinarySourceException(
+                        answer.version() == null
+                                ? "the file that it gave is not usable: " + answer.problem()
+                                : "the file that it gave is " + answer.version() + ", not " + version);
+            }
+            String hash = FileHash.of(temporary);
+            Files.deleteIfExists(sum(place));
+            AtomicFile.replace(temporary, place);
+            Files.writeString(sum(place), hash + "\n");
+            return place;
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    /** Returns whether the binary of a release is as it was when it was fetched. */
+    boolean intact(ServerVersion version) {
+        Path place = place(version);
+        try {
+            return !Files.exists(sum(place))
+                    || Files.readString(sum(place)).strip().equals(FileHash.of(place));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static Path sum(Path place) {
+        return place.resolveSibling("nats-server.sha256");
+    }
+
+    BinaryException unusable(IOException e) {
+        return new BinaryException(
+                "The cache of nats-server binaries, " + binaries + ", is not usable: " + Reason.of(e) + ".",
+                List.of(),
+                "Make it a directory that you can write to, or set STRETCHC_CACHE to another directory.");
+    }
+}

@@ -1,0 +1,8 @@
+package io.stretchc.binary;
+
+/** A download differs from its published checksum. It may have been tampered with, so no other source is tried. */
+final class ChecksumException extends BinarySourceException {
+    ChecksumException(String reason) {
+        super(reason);
+    }
+}

@@ -1,0 +1,71 @@
+package io.stretchc.binary;
+
+import io.stretchc.platform.system.BoundedInput;
+import io.stretchc.platform.system.Threads;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/** Downloads a file over HTTP, bounded in size and in total time. */
+final class Download {
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+    private final Map<String, String> environment;
+
+    /** Creates a downloader that uses the {@linkplain EnvironmentProxy proxy} of this environment. */
+    Download(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    /** Writes the content of the address into a file. */
+    void to(Path file, URI address, Duration limit, long most) throws BinarySourceException {
+        var builder = HttpClient.newBuilder().connectTimeout(CONNECT_LIMIT).followRedirects(HttpClient.Redirect.NORMAL);
+        EnvironmentProxy.configure(builder, environment);
+        HttpClient client = builder.build();
+        var download = new FutureTask<>(() -> {
+            HttpResponse<InputStream> reply =
+                    client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofInputStream());
+            Supplier<IOException> tooLarge = () -> new IOException("the file is larger than " + most + " bytes");
+            try (var body = new BoundedInput(reply.body(), most, tooLarge)) {
+                Files.copy(body, file, StandardCopyOption.REPLACE_EXISTING);
+            }
+            return reply.statusCode();
+        });
+        Threads.start("download", download);
+        int status = await(download, limit);
+        if (status != 200) {
+            throw new BinarySourceException("the server answered " + status + " for " + address);
+        }
+    }
+
+    /** Waits for the whole download: a time limit of the request would end with the headers. */
+    private static int await(Future<Integer> download, Duration limit) throws BinarySourceException {
+        try {
+            return download.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            download.cancel(true);
+            throw new BinarySourceException("the download did not end within " + limit.toSeconds() + " s");
+        } catch (InterruptedException e) {
+            download.cancel(true);
+            Thread.currentThread().interrupt();
+            throw new BinarySourceException("interrupted");
+        } catch (ExecutionException e) {
+            throw new BinarySourceException(
+                    "not reachable (" + Reason.of(e.getCause() == null ? e : e.getCause()) + ")");
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.stretchc.binary;
+
+import java.io.IOException;
+import java.net.Authenticator;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpClient;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The proxy of {@code https_proxy}, with the exceptions of {@code no_proxy}; both may be written in upper case. */
+final class EnvironmentProxy extends ProxySelector {
+    private static final int HTTP_PORT = 80;
+
+    private final URI proxy;
+    private final List<String> exceptions;
+
+    private EnvironmentProxy(URI proxy, String exceptions) {
+        this.proxy = proxy;
+        this.exceptions = Stream.of(exceptions.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
+                .map(entry -> entry.replaceFirst("^\\*?\\.", ""))
+                .filter(entry -> !entry.isEmpty())
+                .toList();
+    }
+
+    /**
+     * Makes a client use the proxy of this environment, if it has one.
+     *
+     * @throws SourceFault if the proxy cannot be used; it is never bypassed
+     */
+    static void configure(HttpClient.Builder client, Map<String, String> environment) throws BinarySourceException {
+        String address = variable(environment, "https_proxy");
+        if (address.isEmpty()) {
+            return;
+        }
+        URI proxy = parse(address);
+        client.proxy(new EnvironmentProxy(proxy, variable(environment, "no_proxy")));
+        if (proxy.getUserInfo() != null) {
+            // by default, Java refuses Basic authentication for the tunnel of an HTTPS request
+            System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
+            client.authenticator(new ProxyCredentials(proxy.getUserInfo()));
+        }
+    }
+
+    private static String variable(Map<String, String> environment, String name) {
+        String value = environment.getOrDefault(name, "").strip();
+        return value.isEmpty()
+                ? environment.getOrDefault(name.toUpperCase(Locale.ROOT), "").strip()
+                : value;
+    }
+
+    private static URI parse(String address) throws BinarySourceException {
+        try {
+            URI uri = new URI(address.contains("://") ? address : "http://" + address);
+            if (uri.getHost() == null
+                    || uri.getPort() > 65_535
+                    || !uri.getScheme().matches("(?i)https?")) {
+                throw unusable();
+            }
+            return uri;
+        } catch (URISyntaxException e) {
+            throw unusable();
+        }
+    }
+
+    /** The address is not quoted, since it may contain a password. */
+    private static BinarySourceException unusable() {
+        return new BinarySourceException("https_proxy is not of the form http://[USER:PASSWORD@]HOST[:PORT]");
+    }
+
+    @Override
+    public List<Proxy> select(URI target) {
+        if (exceptions.stream().anyMatch(entry -> covers(entry, target))) {
+            return List.of(Proxy.NO_PROXY);
+        }
+        int port = proxy.getPort() < 0 ? HTTP_PORT : proxy.getPort();
+        return List.of(new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.getHost(), port)));
+    }
+
+    /** An entry is {@code *}, or a host or domain with an optional port. */
+    private static boolean covers(String entry, URI target) {
+        String host = "." + target.getHost().toLowerCase(Locale.ROOT);
+        int port = target.getPort() < 0 ? 443 : target.getPort();
+        return entry.equals("*") || host.endsWith("." + entry) || (host + ":" + port).endsWith("." + entry);
+    }
+
+    @Override
+    public void connectFailed(URI target, SocketAddress address, IOException failure) {
+        // the download reports it
+    }
+
+    /** Gives the credentials to the proxy, and to no other server. */
+    private static final class ProxyCredentials extends Authenticator {
+        private final PasswordAuthentication credentials;
+
+        ProxyCredentials(String userInfo) {
+            String[] parts = userInfo.split(":", 2);
+            credentials = new PasswordAuthentication(parts[0], (parts.length > 1 ? parts[1] : "").toCharArray());
+        }
+
+        @Override
+        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+            return getRequestorType() == RequestorType.PROXY ? credentials : null;
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.stretchc.binary;
+
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.process.ProcessRunner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Builds the release from source with this machine's Go, as the NATS project builds it: without cgo, with trimmed
+ * paths. The version number is in the source (server/const.go), so the binary reports it.
+ */
+record GoSource(Map<String, String> environment) implements BinarySource {
+    /** 67 s were measured with nothing cached on two busy cores. */
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    private static final Duration QUESTION_LIMIT = Duration.ofSeconds(30);
+    private static final Pattern GO_VERSION = Pattern.compile("(?m)^go ?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
+
+    @Override
+    public Path get(ServerVersion version, Path work) throws BinarySourceException {
+        Path bin = work.resolve("bin");
+        var own = new TreeMap<>(environment);
+        own.put("GOBIN", bin.toString());
+        own.put("CGO_ENABLED", "0");
+        // with another target than this machine, `go install` refuses GOBIN, and the result could not be run
+        own.remove("GOOS");
+        own.remove("GOARCH");
+        String module = "github.com/nats-io/nats-server/v" + version.major() + "@v" + version;
+        String go = new SearchPath(environment).need("go");
+        var runner = new ProcessRunner(own);
+        ProcessResult result = runner.run(List.of(go, "install", "-trimpath", "-ldflags=-w", module), work, LIMIT);
+        if (result.ok()) {
+            return bin.resolve("nats-server");
+        }
+        ProcessResult asked = runner.run(List.of(go, "env", "GOVERSION"), work, QUESTION_LIMIT);
+        Optional<int[]> installed = goVersion(asked.out());
+        ProcessResult goMod = runner.run(List.of(go, "list", "-m", "-f", "{{.GoMod}}", module), work, QUESTION_LIMIT);
+        Optional<int[]> needed = goMod.ok() ? goVersion(read(goMod.out().strip())) : Optional.empty();
+        if (installed.isPresent() && needed.isPresent() && Arrays.compare(installed.get(), needed.get()) < 0) {
+            String toolchain = text(needed.get());
+            throw new BinarySourceException(
+                    "it needs Go " + toolchain + ", but this machine has Go " + text(installed.get())
+                            + ". Install a newer Go, or let Go download it: GOTOOLCHAIN=go" + toolchain
+                            + " stretchc lab fetch " + version + " --from go");
+        }
+        throw new BinarySourceException(result.reason());
+    }
+
+    /** The text of a file; empty if it cannot be read, since it only serves to explain a failure. */
+    private static String read(String file) {
+        try {
+            return Files.readString(Path.of(file));
+        } catch (IOException | InvalidPathException e) {
+            return "";
+        }
+    }
+
+    /** The three numbers of a version of Go: {@code go1.26.8} as Go prints it, or {@code go 1.27} in a go.mod. */
+    private static Optional<int[]> goVersion(String text) {
+        Matcher version = GO_VERSION.matcher(text);
+        if (!version.find()) {
+            return Optional.empty();
+        }
+        return Optional.of(IntStream.rangeClosed(1, 3)
+                .map(group -> Integer.parseInt(Objects.requireNonNullElse(version.group(group), "0")))
+                .toArray());
+    }
+
+    private static String text(int[] version) {
+        return version[0] + "." + version[1] + "." + version[2];
+    }
+}

@@ -1,0 +1,80 @@
+package io.stretchc.binary;
+
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.process.ProcessRunner;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The archive that the NATS project publishes with each release, checked against the {@code SHA256SUMS} file of the
+ * same release. An archive that the list does not name is not used.
+ *
+ * @param releases the directory with one directory per tag; ends with a slash
+ * @param platform the name that the archives give to this kind of machine, such as {@code linux-amd64}
+ */
+record ReleaseSource(URI releases, String platform, Map<String, String> environment) implements BinarySource {
+    private static final URI RELEASES = URI.create("https://github.com/nats-io/nats-server/releases/download/");
+    private static final Duration SUMS_LIMIT = Duration.ofSeconds(30);
+    private static final Duration ARCHIVE_LIMIT = Duration.ofMinutes(3);
+    private static final long SUMS_MOST = 256 * 1024;
+    private static final long ARCHIVE_MOST = 256L * 1024 * 1024;
+
+    ReleaseSource(Map<String, String> environment) {
+        this(RELEASES, platform(System.getProperty("os.name", ""), System.getProperty("os.arch", "")), environment);
+    }
+
+    /** Translates the names that Java uses. */
+    static String platform(String javaOs, String javaArch) {
+        String os = javaOs.toLowerCase(Locale.ROOT);
+        String arch = javaArch.toLowerCase(Locale.ROOT);
+        return (os.startsWith("mac") ? "darwin" : os) + "-"
+                + switch (arch) {
+                    case "x86_64", "x64" -> "amd64";
+                    case "aarch64" -> "arm64";
+                    case "x86", "i386", "i486", "i586", "i686" -> "386";
+                    case "arm", "armv7l" -> "arm7";
+                    default -> arch;
+                };
+    }
+
+    @Override
+    public Path get(ServerVersion version, Path work) throws BinarySourceException, IOException {
+        var download = new Download(environment);
+        URI release = releases.resolve("v" + version + "/");
+        String stem = "nats-server-v" + version + "-" + platform;
+        Path sums = work.resolve("sums");
+        download.to(sums, release.resolve("SHA256SUMS"), SUMS_LIMIT, SUMS_MOST);
+        String wanted = digest(Files.readString(sums, StandardCharsets.ISO_8859_1), stem + ".tar.gz")
+                .orElseThrow(
+                        () -> new BinarySourceException("SHA256SUMS of the release lists no archive for " + platform));
+        Path archive = work.resolve("archive");
+        download.to(archive, release.resolve(stem + ".tar.gz"), ARCHIVE_LIMIT, ARCHIVE_MOST);
+        BinarySource.verify(archive, wanted, "SHA256SUMS of the release");
+        String entry = stem + "/nats-server";
+        String tar = new SearchPath(environment).need("tar");
+        new ProcessRunner(environment).run(List.of(tar, "-xzf", archive.toString(), entry), work, ARCHIVE_LIMIT);
+        if (!Files.isRegularFile(work.resolve(entry), LinkOption.NOFOLLOW_LINKS)) {
+            throw new BinarySourceException(stem + ".tar.gz contains no " + entry);
+        }
+        return work.resolve(entry);
+    }
+
+    /** Finds the digest of a file in the output of {@code sha256sum}: two spaces, or a space and a star, stand before its name. */
+    static Optional<String> digest(String sums, String file) {
+        return Pattern.compile("(?m)^([0-9a-fA-F]{64}) [ *]" + Pattern.quote(file) + "\r?$")
+                .matcher(sums)
+                .results()
+                .map(m -> m.group(1).toLowerCase(Locale.ROOT))
+                .findFirst();
+    }
+}

@@ -1,0 +1,66 @@
+package io.stretchc.binary;
+
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.process.ProcessRunner;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks an executable for its nats-server version. All versions from 2.0 on answer {@code nats-server: v2.10.27} to
+ * {@code --version} on standard output. Pre-releases answer {@code v2.15.0-RC.1} or {@code -dev} and are not accepted
+ * as the release.
+ */
+record VersionProbe(ProcessRunner runner, Duration limit) {
+    private static final Pattern ANSWER = Pattern.compile("nats-server: v(\\d+\\.\\d+\\.\\d+)\\s*");
+
+    /**
+     * The answer: a version, or a problem.
+     *
+     * @param problem half a sentence; empty when there is a version
+     */
+    record Answer(@Nullable ServerVersion version, String problem) {}
+
+    /** Asks the executable, unless the file itself cannot be run. */
+    Answer ask(Path executable) {
+        String problem = problem(executable);
+        if (!problem.isEmpty()) {
+            return new Answer(null, problem);
+        }
+        Path directory =
+                java.util.Objects.requireNonNull(executable.toAbsolutePath().getParent());
+        ProcessResult result =
+                runner.run(List.of(executable.toAbsolutePath().toString(), "--version"), directory, limit);
+        Matcher m = ANSWER.matcher(result.out());
+        if (result.ok() && m.matches()) {
+            Optional<ServerVersion> version = ServerVersion.parse(m.group(1));
+            if (version.isPresent()) {
+                return new Answer(version.get(), "");
+            }
+        }
+        return new Answer(
+                null,
+                result.ok()
+                        ? "it does not answer --version as a nats-server release does: "
+                                + Messages.of(result.out().strip())
+                        : "it does not answer --version: " + result.reason());
+    }
+
+    /** Returns the problem with the file itself; empty when it can be run. */
+    static String problem(Path executable) {
+        if (!Files.exists(executable)) {
+            return "there is no such file";
+        }
+        if (!Files.isRegularFile(executable)) {
+            return Files.isDirectory(executable) ? "it is a directory" : "it is not a regular file";
+        }
+        return Files.isExecutable(executable) ? "" : "it is not executable";
+    }
+}

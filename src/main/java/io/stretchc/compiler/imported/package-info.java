@@ -1,3 +1,0 @@
-/** The way back: from the configurations of running servers to a topology. */
-@org.jspecify.annotations.NullMarked
-package io.stretchc.compiler.imported;

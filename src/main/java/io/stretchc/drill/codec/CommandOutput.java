@@ -1,0 +1,63 @@
+package io.stretchc.drill.codec;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.codec.FormatException;
+import io.stretchc.codec.JsonTree;
+import io.stretchc.codec.Mapping;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What commands print with {@code --format json}, as far as drills need it. */
+public final class CommandOutput {
+    private CommandOutput() {}
+
+    /** The output of {@code status}. */
+    public record Status(String state, String headline, List<Next> next) {
+        /** The command lines that it suggests, in its order. */
+        public List<String> commands() {
+            return next.stream().flatMap(n -> Stream.ofNullable(n.command())).toList();
+        }
+
+        /** Everything that it suggests, in words. */
+        public String advice() {
+            return next.stream().map(Next::text).collect(Collectors.joining(" "));
+        }
+    }
+
+    /** Something that {@code status} suggests. */
+    public record Next(
+            @JsonProperty("text") String text,
+            @JsonProperty("command") @Nullable String command) {}
+
+    /** The output of {@code verify}. */
+    public record Verification(@JsonProperty("findings") List<Finding> findings) {}
+
+    /** What {@code verify} found about an invariant. */
+    public record Finding(
+            @JsonProperty("code") String code,
+            @JsonProperty("verdict") String verdict,
+            @JsonProperty("evidence") String evidence) {}
+
+    /** Reads an output; empty when the text is something else, such as a fault. */
+    public static <T> Optional<T> read(Class<T> type, String text) {
+        try {
+            return Optional.of(type.cast(Mapping.Style.SPARSE.of(type).read(JsonTree.read(text))));
+        } catch (FormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Reads from the output of {@code verify} the evidence of the broken invariants, by code. */
+    public static Optional<SortedMap<String, String>> broken(String text) {
+        return read(Verification.class, text)
+                .map(v -> v.findings().stream()
+                        .filter(f -> f.verdict().equals("broken"))
+                        .collect(Collectors.toMap(
+                                Finding::code, Finding::evidence, (a, b) -> a + "; " + b, TreeMap::new)));
+    }
+}

@@ -1,0 +1,257 @@
+package io.stretchc.drill.codec;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.drill.random.RandomDrillStream;
+import io.stretchc.drill.random.TopologyChange;
+import io.stretchc.language.schema.JsonView;
+import io.stretchc.language.syntax.SourceNode;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.release.KnownReleases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/** A topology as an operator would change it, for drills that rehearse such a change. */
+public final class TopologyDraft {
+    /** What follows the name of a server in the name of one that is added beside it, or in its place. */
+    public static final String NEW = "_new";
+
+    /** The stream of {@link TopologyChange#FIVE_REPLICAS}. */
+    public static final String FIVE = "five";
+
+    private static final String ACCOUNT = "NIGHT";
+    private static final String NKEY = "UABB22DG2FQRLOXXWOKZVDYBFODAHSED727MM6LSAU7K4WWYWDRX25K6";
+    private static final int MOST_STREAMS = 50;
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+    private final ObjectNode root;
+    private final ObjectNode before;
+    private int port;
+
+    /** Begins with a topology without errors. */
+    public TopologyDraft(SourceNode topology) {
+        root = (ObjectNode) JsonView.of(topology);
+        before = root.deepCopy();
+        root.findValues("ports").forEach(p -> p.forEach(n -> port = Math.max(port, n.asInt())));
+    }
+
+    /** Returns whether anything is different, and not only said again, such as tags that are equal. */
+    public boolean changed() {
+        return !root.equals(before);
+    }
+
+    /** The topology as JSON, which is YAML. */
+    @Override
+    public String toString() {
+        return root.toPrettyString() + "\n";
+    }
+
+    /** Makes a change in the site of this name. */
+    public void change(TopologyChange change, String site) {
+        ArrayNode servers = servers(site);
+        ObjectNode first = (ObjectNode) servers.get(0);
+        switch (change) {
+            case GROW -> servers.add(another(first));
+            case RENAME -> replace(servers, 0);
+            case RETAG -> exchange(servers);
+            case READDRESS -> ports(first);
+            case MOVE_SITE -> {
+                for (int i = 0; i < servers.size(); i++) {
+                    replace(servers, i);
+                }
+            }
+            case THIRD_SITE -> third(first);
+            case FIVE_REPLICAS -> five();
+            case SHRINK -> shrink(servers);
+            case REPLICAS -> stream().put("replicas", stream().path("replicas").asInt(1) == 3 ? 1 : 3);
+            case PLACEMENT -> place(stream());
+            case ACCOUNT ->
+                root.withArray("accounts")
+                        .addObject()
+                        .put("name", ACCOUNT)
+                        .putArray("users")
+                        .addObject()
+                        .put("nkey", NKEY);
+            case LIMIT -> account().withObject("/jetstream").put("max_streams", MOST_STREAMS);
+            case UPGRADE -> upgrade();
+            case MAINTENANCE -> {
+                // the topology stays
+            }
+        }
+    }
+
+    /** Gives routes TLS with these files. */
+    public void secureRoutes(String certificate, String key, String authorities) {
+        root.withObject("/tls/cluster")
+                .put("cert_file", certificate)
+                .put("key_file", key)
+                .put("ca_file", authorities);
+    }
+
+    /** Declares this release, and those of the streams that the topology is to declare. */
+    public void declare(List<RandomDrillStream> streams, ServerVersion version) {
+        root.withObject("/cluster").put("server_version", version.toString());
+        streams.stream().filter(RandomDrillStream::declared).forEach(this::add);
+    }
+
+    /** Declares a stand-in for each of these servers, in the first site that has none of them. */
+    public void standIns(List<String> servers) {
+        for (JsonNode site : root.path("sites")) {
+            if (servers.stream().noneMatch(site.findValuesAsText("name")::contains)) {
+                for (String server : servers) {
+                    ObjectNode standIn =
+                            ((ObjectNode) site).withArray("stand_ins").addObject();
+                    standIn.put("for", server)
+                            .set(
+                                    "ports",
+                                    site.path("servers").path(0).path("ports").deepCopy());
+                    ports(standIn);
+                }
+                break;
+            }
+        }
+    }
+
+    private void add(RandomDrillStream stream) {
+        ObjectNode spec = StreamDraft.settings(stream).put("replicas", stream.replicas());
+        root.withArray("streams").add(spec);
+        spec.set("account", account().path("name"));
+        var tags = JSON.arrayNode();
+        stream.tags().forEach(tags::add);
+        for (JsonNode placement : root.path("placements")) {
+            if (placement.path("tags").equals(tags)) {
+                spec.set("placement", placement.path("name"));
+            }
+        }
+    }
+
+    /** The stream that was declared last. */
+    private ObjectNode stream() {
+        ArrayNode streams = root.withArray("streams");
+        return streams.isEmpty() ? JSON.objectNode() : (ObjectNode) streams.get(streams.size() - 1);
+    }
+
+    /** Gives a stream the placement that follows its own. */
+    private void place(ObjectNode stream) {
+        JsonNode all = root.path("placements");
+        int next = 0;
+        for (int i = 0; i < all.size(); i++) {
+            next = all.path(i).path("name").equals(stream.path("placement")) ? (i + 1) % all.size() : next;
+        }
+        if (!all.isEmpty()) {
+            stream.set("placement", all.path(next).path("name"));
+        }
+    }
+
+    /** The last server leaves, and the one before it gets its tags. */
+    private void shrink(ArrayNode servers) {
+        if (servers.size() < 2) {
+            return;
+        }
+        JsonNode gone = servers.remove(servers.size() - 1);
+        var tags = new TreeSet<String>();
+        ObjectNode other = (ObjectNode) servers.get(servers.size() - 1);
+        other.path("tags").forEach(t -> tags.add(t.asText()));
+        gone.path("tags").forEach(t -> tags.add(t.asText()));
+        tags.forEach(other.putArray("tags")::add);
+        for (JsonNode site : root.path("sites")) {
+            if (site.path("stand_ins") instanceof ArrayNode standIns) {
+                for (int i = standIns.size() - 1; i >= 0; i--) {
+                    if (standIns.path(i).path("for").equals(gone.path("name"))) {
+                        standIns.remove(i);
+                    }
+                }
+            }
+        }
+    }
+
+    private void upgrade() {
+        ObjectNode cluster = root.withObject("/cluster");
+        ServerVersion.parse(cluster.path("server_version").asText())
+                .flatMap(KnownReleases::newestOfNext)
+                .ifPresent(next -> cluster.put("server_version", next.toString()));
+    }
+
+    /** The first account that is not the system account. */
+    private ObjectNode account() {
+        for (JsonNode a : root.path("accounts")) {
+            if (!a.path("system").asBoolean()) {
+                return (ObjectNode) a;
+            }
+        }
+        return JSON.objectNode();
+    }
+
+    private ArrayNode servers(String site) {
+        for (JsonNode s : root.path("sites")) {
+            if (s.path("name").asText().equals(site)) {
+                return (ArrayNode) s.path("servers");
+            }
+        }
+        throw new IllegalArgumentException("no site " + site);
+    }
+
+    /** Another server like this one. */
+    private ObjectNode another(ObjectNode server) {
+        ObjectNode other = server.deepCopy().put("name", server.path("name").asText() + NEW);
+        other.remove("unique");
+        ports(other);
+        return other;
+    }
+
+    private void ports(ObjectNode server) {
+        if (server.path("ports") instanceof ObjectNode ports) {
+            var names = new ArrayList<String>();
+            ports.fieldNames().forEachRemaining(names::add);
+            names.forEach(n -> ports.put(n, ++port));
+        }
+    }
+
+    /** What is kept ready for the server is kept ready for its successor. */
+    private void replace(ArrayNode servers, int at) {
+        ObjectNode old = (ObjectNode) servers.get(at);
+        ObjectNode next = another(old);
+        servers.set(at, next);
+        for (JsonNode site : root.path("sites")) {
+            for (JsonNode standIn : site.path("stand_ins")) {
+                if (standIn.path("for").equals(old.path("name"))) {
+                    ((ObjectNode) standIn).set("for", next.path("name"));
+                }
+            }
+        }
+    }
+
+    private static void exchange(ArrayNode servers) {
+        ObjectNode first = (ObjectNode) servers.get(0);
+        for (JsonNode other : servers) {
+            if (!other.path("tags").equals(first.path("tags"))) {
+                JsonNode tags = first.path("tags");
+                first.set("tags", other.path("tags"));
+                ((ObjectNode) other).set("tags", tags);
+                return;
+            }
+        }
+    }
+
+    private void five() {
+        ObjectNode stream = root.withArray("streams").addObject();
+        stream.put("name", FIVE).set("account", account().path("name"));
+        stream.put("replicas", 5).putArray("subjects").add(FIVE + ".*");
+    }
+
+    private void third(ObjectNode like) {
+        ObjectNode server = JSON.objectNode().put("name", "third_1");
+        if (like.has("ports")) {
+            server.set("ports", like.path("ports").deepCopy());
+            ports(server);
+        }
+        ((ArrayNode) root.path("sites"))
+                .addObject()
+                .put("name", "third")
+                .put("dc", "third")
+                .set("servers", JSON.arrayNode().addAll(List.of(server)));
+    }
+}

@@ -1,0 +1,3 @@
+/** Reads the JSON that commands of a drill print. */
+@org.jspecify.annotations.NullMarked
+package io.stretchc.drill.codec;

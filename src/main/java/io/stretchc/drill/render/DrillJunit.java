@@ -1,0 +1,59 @@
+package io.stretchc.drill.render;
+
+import static io.stretchc.platform.json.JsonResult.all;
+import static io.stretchc.platform.json.JsonResult.fields;
+
+import io.stretchc.drill.report.DrillReport;
+import io.stretchc.drill.report.Stage;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.template.PackagedText;
+import io.stretchc.platform.template.Template;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders drills as JUnit XML, which every build server shows: a suite for each drill, a case for each of its stages.
+ */
+public final class DrillJunit {
+    private DrillJunit() {}
+
+    /** The suites. */
+    public static String render(List<DrillReport> reports) {
+        return Template.html(PackagedText.of("render/junit.xml.j2"))
+                .render(fields("suites", all(reports, DrillJunit::suite)));
+    }
+
+    private static Map<String, @Nullable Object> suite(DrillReport r) {
+        var cases = new ArrayList<Object>();
+        int failures = 0;
+        long nanos = 0;
+        for (Stage s : r.stages()) {
+            cases.add(result(s.name(), s.nanos(), s.asExpected() ? "" : "exit code " + s.exit(), s.said()));
+            failures += s.asExpected() ? 0 : 1;
+            nanos += s.nanos();
+        }
+        boolean good = r.outcome().good();
+        cases.add(result("outcome", 0, good ? "" : r.outcome().title(), r.faults()));
+        return fields(
+                "name", "drill " + r.scenario() + " " + r.version(),
+                "type",
+                        "drill." + r.scenario().replace(' ', '.') + "-"
+                                + r.version().replace('.', '-'),
+                "failures", failures + (good ? 0 : 1),
+                "seconds", seconds(nanos),
+                "cases", cases);
+    }
+
+    private static Map<String, @Nullable Object> result(String name, long nanos, String failure, List<String> said) {
+        String text = said.stream().flatMap(String::lines).map(Messages::shown).collect(Collectors.joining("\n"));
+        return fields("name", name, "seconds", seconds(nanos), "failure", failure, "said", text);
+    }
+
+    private static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%.3f", nanos / 1e9);
+    }
+}

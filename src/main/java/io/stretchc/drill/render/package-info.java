@@ -1,0 +1,4 @@
+@NullMarked
+package io.stretchc.drill.render;
+
+import org.jspecify.annotations.NullMarked;

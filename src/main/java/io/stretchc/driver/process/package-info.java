@@ -1,0 +1,4 @@
+@NullMarked
+package io.stretchc.driver.process;
+
+import org.jspecify.annotations.NullMarked;

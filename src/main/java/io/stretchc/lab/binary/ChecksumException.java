@@ -1,8 +1,0 @@
-package io.stretchc.lab.binary;
-
-/** A download differs from its published checksum. It may have been tampered with, so no other source is tried. */
-final class ChecksumException extends BinarySourceException {
-    ChecksumException(String reason) {
-        super(reason);
-    }
-}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.stretchc.lab.nats;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.stretchc.lab.render;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,77 @@
+package io.stretchc.platform.process;
+
+import io.stretchc.platform.process.ProcessResult.Ending;
+import io.stretchc.platform.system.OnExit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs external programs with an argument list, without a shell, with empty standard input, bounded output and a time
+ * limit. A program over its time limit is killed together with its descendants.
+ */
+public record ProcessRunner(Map<String, String> environment) {
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    /** Runs a command of this machine with the environment of this process. */
+    public static ProcessResult run(Duration limit, String... command) {
+        return new ProcessRunner(new ProcessBuilder().environment()).run(List.of(command), Path.of("/"), limit);
+    }
+
+    /** Runs a program to its end. */
+    public ProcessResult run(List<String> command, Path directory, Duration limit) {
+        var builder = new ProcessBuilder(command).directory(directory.toFile());
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        Process process;
+        try {
+            process = builder.start();
+        } catch (IOException e) {
+            return new ProcessResult(Ending.NOT_STARTED, -1, "", osError(e));
+        }
+        var onExit = new OnExit(() -> kill(process.toHandle()));
+        try {
+            process.getOutputStream().close();
+            return await(process, limit);
+        } catch (InterruptedException e) {
+            kill(process.toHandle());
+            Thread.currentThread().interrupt();
+            return new ProcessResult(Ending.TIMED_OUT, -1, "", "");
+        } catch (IOException e) {
+            kill(process.toHandle());
+            return new ProcessResult(Ending.NOT_STARTED, -1, "", osError(e));
+        } finally {
+            onExit.close();
+        }
+    }
+
+    private static ProcessResult await(Process process, Duration limit) throws InterruptedException {
+        var out = new OutputTail(process.getInputStream());
+        var err = new OutputTail(process.getErrorStream());
+        boolean ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+        if (!ended) {
+            kill(process.toHandle());
+        }
+        Ending ending = ended ? Ending.EXITED : Ending.TIMED_OUT;
+        return new ProcessResult(ending, ended ? process.exitValue() : -1, out.text(PATIENCE), err.text(PATIENCE));
+    }
+
+    /** Returns the operating system's words, which stand at the end: {@code error=13, Permission denied}. */
+    private static String osError(IOException e) {
+        String message = String.valueOf(e.getMessage());
+        return message.substring(Math.max(message.lastIndexOf("error"), 0));
+    }
+
+    /**
+     * Kills a process and its descendants, which are known only while their parents live: afterwards they are children of
+     * process 1.
+     */
+    private static void kill(ProcessHandle process) {
+        List<ProcessHandle> below = process.descendants().toList();
+        process.destroyForcibly();
+        below.forEach(ProcessHandle::destroyForcibly);
+    }
+}

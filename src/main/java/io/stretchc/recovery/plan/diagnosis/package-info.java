@@ -1,0 +1,4 @@
+@NullMarked
+package io.stretchc.recovery.plan.diagnosis;
+
+import org.jspecify.annotations.NullMarked;

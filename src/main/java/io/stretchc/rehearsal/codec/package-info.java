@@ -1,3 +1,0 @@
-/** Reads the JSON that commands of a drill print. */
-@org.jspecify.annotations.NullMarked
-package io.stretchc.rehearsal.codec;

@@ -1,3 +1,0 @@
-/** Nights at random: what is lost, and what else goes wrong, decided by a seed. */
-@org.jspecify.annotations.NullMarked
-package io.stretchc.rehearsal.night;

@@ -1,0 +1,64 @@
+package io.stretchc.binary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.language.topology.ServerVersion;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With a stand-in for Go; {@link BinaryFinderIT} uses the real one. */
+class GoSourceTest {
+    private static final ServerVersion VERSION = new ServerVersion(2, 12, 15);
+
+    @TempDir
+    private Path directory;
+
+    private GoSource source() {
+        return new GoSource(
+                Map.of("PATH", directory + ":/usr/bin:/bin", "GOOS", "plan9", "GOARCH", "mips", "GOBIN", "/elsewhere"));
+    }
+
+    @Test
+    void buildsTheReleaseIntoAPrivateDirectoryForThisMachine() throws Exception {
+        Script.write(directory.resolve("go"), """
+                mkdir -p "$GOBIN"
+                echo "$@" "${GOOS-unset}" "${GOARCH-unset}" "$CGO_ENABLED" > "$GOBIN/nats-server\"""");
+
+        Path built = source().get(VERSION, directory);
+
+        assertThat(built).isEqualTo(directory.resolve("bin/nats-server"));
+        assertThat(built)
+                .hasContent("install -trimpath -ldflags=-w github.com/nats-io/nats-server/v2@v2.12.15 unset unset 0");
+    }
+
+    @Test
+    void givesGosOwnReason() {
+        Script.write(directory.resolve("go"), "echo 'go: unknown revision v2.12.15' >&2; exit 1");
+
+        assertThatThrownBy(() -> source().get(VERSION, directory))
+                .isInstanceOf(BinarySourceException.class)
+                .hasMessage("go: unknown revision v2.12.15");
+    }
+
+    @Test
+    void explainsAGoThatIsTooOld() throws Exception {
+        Files.writeString(directory.resolve("go.mod"), "module example/v2\n\ngo 1.27\n");
+        Script.write(
+                directory.resolve("go"),
+                "case $1 in env) echo go1.26.8 ;; list) echo $PWD/go.mod ;; *) exit 1 ;; esac");
+
+        assertThatThrownBy(() -> source().get(VERSION, directory))
+                .hasMessageContaining("needs Go 1.27.0, but this machine has Go 1.26.8")
+                .hasMessageContaining("GOTOOLCHAIN=go1.27.0 stretchc lab fetch 2.12.15");
+    }
+
+    @Test
+    void saysWhenThereIsNoGo() {
+        assertThatThrownBy(() -> new GoSource(Map.of("PATH", directory.toString())).get(VERSION, directory))
+                .hasMessage("there is no `go` on PATH");
+    }
+}

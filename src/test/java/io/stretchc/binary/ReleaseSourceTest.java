@@ -1,0 +1,243 @@
+package io.stretchc.binary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.process.ProcessRunner;
+import io.stretchc.platform.system.FileHash;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Against a release directory served on loopback. */
+class ReleaseSourceTest {
+    private static final String STEM = "nats-server-v2.12.15-linux-amd64";
+    private final Map<String, byte[]> files = new TreeMap<>();
+    private static final Duration LONG = Duration.ofMinutes(2);
+    private final CountDownLatch over = new CountDownLatch(1);
+
+    @TempDir
+    private Path work;
+
+    private HttpServer server;
+    private URI base;
+
+    @BeforeEach
+    void setUp() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            byte[] body = files.get(exchange.getRequestURI().getPath());
+            exchange.sendResponseHeaders(body == null ? 404 : 200, body == null ? -1 : body.length);
+            if (body != null) {
+                exchange.getResponseBody().write(body);
+            }
+            exchange.close();
+        });
+        server.createContext("/moved/", exchange -> {
+            exchange.getResponseHeaders()
+                    .add("Location", exchange.getRequestURI().getPath().replace("/moved/", "/"));
+            exchange.sendResponseHeaders(302, -1);
+            exchange.close();
+        });
+        server.createContext("/stalls", exchange -> {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write(new byte[10]);
+            exchange.getResponseBody().flush();
+            try {
+                over.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        server.start();
+        base = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+    }
+
+    @AfterEach
+    void tearDown() {
+        over.countDown();
+        server.stop(0);
+    }
+
+    private Path get(String under) throws Exception {
+        var source = new ReleaseSource(base.resolve(under), "linux-amd64", Map.of("PATH", "/usr/bin:/bin"));
+        return source.get(new ServerVersion(2, 12, 15), work);
+    }
+
+    private void publish(String file, Path content) throws IOException {
+        files.put("/v2.12.15/" + file, Files.readAllBytes(content));
+    }
+
+    private void sums(String text) {
+        files.put("/v2.12.15/SHA256SUMS", text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    }
+
+    /** Makes an archive with one file; a link to another file has no text. */
+    private Path archive(String entry, String text) throws IOException {
+        Path from = Files.createTempDirectory(work, "from");
+        Path file = from.resolve(entry);
+        Files.createDirectories(file.getParent());
+        if (text.isEmpty()) {
+            Files.createSymbolicLink(file, Path.of("/etc/passwd"));
+        } else {
+            Files.writeString(file, text);
+        }
+        Path made = from.resolve("made");
+        assertThat(ProcessRunner.run(LONG, "tar", "-czf", made.toString(), "-C", from.toString(), entry)
+                        .ok())
+                .isTrue();
+        return made;
+    }
+
+    private Path archive() throws IOException {
+        return archive(STEM + "/nats-server", "the program");
+    }
+
+    @Test
+    void takesTheArchiveOfThisPlatformThatTheListVouchesFor() throws Exception {
+        Path archive = archive();
+        publish(STEM + ".tar.gz", archive);
+        sums("0".repeat(64) + "  nats-server-v2.12.15-linux-arm64.tar.gz\n"
+                + FileHash.of(archive).toUpperCase(java.util.Locale.ROOT) + "  " + STEM + ".tar.gz\n");
+
+        assertThat(get("")).hasContent("the program");
+    }
+
+    @Test
+    void followsRedirections() throws Exception {
+        Path archive = archive();
+        publish(STEM + ".tar.gz", archive);
+        sums(FileHash.of(archive) + " *" + STEM + ".tar.gz\n");
+
+        assertThat(get("moved/")).hasContent("the program");
+    }
+
+    @Test
+    void aLinkInTheArchiveIsNotTaken() throws Exception {
+        Path link = archive(STEM + "/nats-server", "");
+        publish(STEM + ".tar.gz", link);
+        sums(FileHash.of(link) + "  " + STEM + ".tar.gz\n");
+
+        assertThatThrownBy(() -> get("")).hasMessage(STEM + ".tar.gz contains no " + STEM + "/nats-server");
+    }
+
+    @Test
+    void refusesAnArchiveOfAnotherChecksum() throws Exception {
+        publish(STEM + ".tar.gz", archive());
+        sums("0".repeat(64) + "  " + STEM + ".tar.gz\n");
+
+        assertThatThrownBy(() -> get(""))
+                .isInstanceOf(ChecksumException.class)
+                .hasMessageContaining("SHA256SUMS of the release says " + "0".repeat(64));
+        assertThat(work.resolve("nats-server")).doesNotExist();
+    }
+
+    @Test
+    void refusesAnArchiveThatTheListDoesNotName() throws Exception {
+        publish(STEM + ".tar.gz", archive());
+        sums(FileHash.of(archive()) + "  other.tar.gz\n" + FileHash.of(archive()) + " " + STEM + ".tar.gz\n");
+
+        assertThatThrownBy(() -> get("")).hasMessage("SHA256SUMS of the release lists no archive for linux-amd64");
+    }
+
+    @Test
+    void saysWhatIsNotThere() throws Exception {
+        assertThatThrownBy(() -> get(""))
+                .hasMessage("the server answered 404 for " + base.resolve("v2.12.15/SHA256SUMS"));
+
+        Path other = archive("README.md", "text");
+        publish(STEM + ".tar.gz", other);
+        sums(FileHash.of(other) + "  " + STEM + ".tar.gz\n");
+        assertThatThrownBy(() -> get("")).hasMessage(STEM + ".tar.gz contains no " + STEM + "/nats-server");
+    }
+
+    @Test
+    void aServerThatIsNotThereIsNotReachable() throws Exception {
+        int port;
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = socket.getLocalPort();
+        }
+        var address = URI.create("http://127.0.0.1:" + port + "/");
+        assertThatThrownBy(() -> download(address, LONG, 10))
+                .isInstanceOf(BinarySourceException.class)
+                .hasMessageStartingWith("not reachable (");
+    }
+
+    @Test
+    void aBodyThatStallsHasATimeLimit() {
+        assertThatThrownBy(() -> download(base.resolve("stalls"), Duration.ofSeconds(1), 1000))
+                .hasMessage("the download did not end within 1 s");
+    }
+
+    @Test
+    void aBodyThatIsTooLargeIsCutOff() {
+        files.put("/large", new byte[1001]);
+        assertThatThrownBy(() -> download(base.resolve("large"), LONG, 1000))
+                .hasMessageContaining("the file is larger than 1000 bytes");
+        files.put("/fits", new byte[1000]);
+        assertThat(work.resolve("file")).satisfies(f -> {
+            download(base.resolve("fits"), LONG, 1000);
+            assertThat(f).hasSize(1000);
+        });
+    }
+
+    private void download(URI address, Duration limit, long most) throws BinarySourceException, IOException {
+        new Download(Map.of()).to(work.resolve("file"), address, limit, most);
+    }
+
+    @Test
+    void goesThroughTheProxyOfTheEnvironment() throws Exception {
+        files.put("/through", "by proxy".getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        var proxied = new Download(Map.of("https_proxy", base.toString()));
+
+        proxied.to(work.resolve("file"), URI.create("http://release.invalid/through"), LONG, 100);
+
+        assertThat(work.resolve("file")).hasContent("by proxy");
+    }
+
+    @Test
+    void authenticatesToTheProxy() throws Exception {
+        server.createContext("/guarded", exchange -> {
+            String given = exchange.getRequestHeaders().getFirst("Proxy-Authorization");
+            exchange.getResponseHeaders().add("Proxy-Authenticate", "Basic realm=\"proxy\"");
+            exchange.sendResponseHeaders("Basic bWU6cEBzcw==".equals(given) ? 200 : 407, -1); // me:p@ss
+            exchange.close();
+        });
+        var proxied = new Download(Map.of("HTTPS_PROXY", "http://me:p%40ss@" + base.getAuthority()));
+
+        proxied.to(work.resolve("file"), URI.create("http://release.invalid/guarded"), LONG, 100);
+
+        assertThat(work.resolve("file")).exists();
+    }
+
+    @Test
+    void readsTheFormsThatSha256sumWrites() {
+        String sums = "a".repeat(64) + "  one.tar.gz\n" + "B".repeat(64) + " *two words.zip\r\nnonsense\n";
+
+        assertThat(ReleaseSource.digest(sums, "one.tar.gz")).contains("a".repeat(64));
+        assertThat(ReleaseSource.digest(sums, "two words.zip")).contains("b".repeat(64));
+        assertThat(ReleaseSource.digest(sums, "words.zip")).isEmpty();
+    }
+
+    @Test
+    void namesPlatformsAsTheReleasesDo() {
+        assertThat(ReleaseSource.platform("Linux", "amd64")).isEqualTo("linux-amd64");
+        assertThat(ReleaseSource.platform("Mac OS X", "aarch64")).isEqualTo("darwin-arm64");
+        assertThat(ReleaseSource.platform("FreeBSD", "i386")).isEqualTo("freebsd-386");
+        assertThat(ReleaseSource.platform("Linux", "s390x")).isEqualTo("linux-s390x");
+    }
+}

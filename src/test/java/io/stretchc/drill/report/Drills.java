@@ -1,0 +1,149 @@
+package io.stretchc.drill.report;
+
+import io.stretchc.lab.ledger.AuditReport;
+import io.stretchc.lab.ledger.ClientView;
+import io.stretchc.lab.ledger.Header;
+import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerException;
+import io.stretchc.lab.ledger.LedgerIndex;
+import io.stretchc.lab.ledger.StreamKind;
+import io.stretchc.lab.ledger.StreamView;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Drills that never were. */
+public final class Drills {
+    public static final long SECOND = 1_000_000_000L;
+
+    private Drills() {}
+
+    /** A load on the streams A and B of one writer each, {@code a} and {@code b}. */
+    public static ClientView load() {
+        var header = new Header(
+                "r",
+                Instant.EPOCH,
+                "APP",
+                "",
+                List.of(
+                        new Header.Stream("A", StreamKind.LOG, 3, 0, null, false),
+                        new Header.Stream("B", StreamKind.LOG, 3, 0, null, false)),
+                List.of(new Header.Writer("a", "us", "A"), new Header.Writer("b", "us", "B")));
+        try {
+            return new ClientView(new LedgerIndex(header));
+        } catch (LedgerException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Adds what became of an attempt, which is as long ago. */
+    static void add(ClientView view, LedgerEntry.Sent entry) {
+        try {
+            view.book().add(new LedgerEntry.Attempt(entry.at(), entry.writer(), entry.counter()));
+            view.book().add(entry);
+        } catch (LedgerException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Acks of a writer at these seconds, with counters and sequences from 1 on. */
+    public static ClientView acked(ClientView view, String writer, double... seconds) {
+        for (int i = 0; i < seconds.length; i++) {
+            add(
+                    view,
+                    new LedgerEntry.Ack(
+                            at(seconds[i]), writer, i + 1, writer.toUpperCase(java.util.Locale.ROOT), i + 1, false));
+        }
+        return view;
+    }
+
+    /** An audit that misses messages of the stream A, of which it names only these. */
+    static AuditFacts audit(long lost, String named, double seconds, AuditFacts.Floor... floors) {
+        var none = new AuditFacts.Messages(0, List.of());
+        var gone = new AuditFacts.Lost(lost, none, new AuditFacts.Messages(lost, List.of(named)), none, seconds);
+        return new AuditFacts(
+                AuditReport.Verdict.BROKEN,
+                List.of(new AuditFacts.Stream("A", gone, none, none, List.of(), List.of(floors))));
+    }
+
+    public static long at(double seconds) {
+        return (long) (seconds * SECOND);
+    }
+
+    /** A report with everything in it, and these words in its names. */
+    public static DrillReport report(DrillReport.Outcome outcome, String words) {
+        ClientView view = load();
+        for (int i = 0; i < 400; i++) {
+            double at = 0.1 * i;
+            if (at < 10 || at > 24) {
+                add(view, new LedgerEntry.Ack(at(at), "a", i + 1, "A", i + 1, false));
+            } else {
+                add(view, new LedgerEntry.Refused(at(at), "a", i + 1, "503"));
+            }
+            add(view, new LedgerEntry.Ack(at(at), "b", i + 1, "B", i + 1, false));
+        }
+        List<Mark> marks = List.of(
+                new Mark(Mark.Kind.KILLED, at(10)),
+                new Mark(Mark.Kind.DETECTED, at(12.5)),
+                new Mark(Mark.Kind.PLANNED, at(13)),
+                new Mark(Mark.Kind.META_LEADER, at(20)),
+                new Mark(Mark.Kind.APPLIED, at(26)),
+                new Mark(Mark.Kind.BACK_PLANNED, at(29)),
+                new Mark(Mark.Kind.BACK, at(36)),
+                new Mark(Mark.Kind.VERIFIED, at(37)),
+                new Mark(Mark.Kind.ENDED, at(40)));
+        var streams = new ArrayList<>(view.streams(at(10), at(26)));
+        streams.add(new StreamView(
+                words,
+                5,
+                streams.get(0).acks(),
+                streams.get(0).failures(),
+                streams.get(0).outage(),
+                streams.get(0).back()));
+        var held = new TreeMap<String, Long>();
+        held.put("A", 90L);
+        AuditFacts audit = audit(9, "a:92-100", 0.9);
+        return new DrillReport(
+                "recover",
+                words,
+                "2.10.27",
+                "arbiter",
+                "without us",
+                "2026-01-01T00:00:00Z",
+                true,
+                20,
+                3,
+                outcome,
+                outcome.good() ? List.of() : List.of("What went wrong: " + words),
+                Rto.of(marks, streams).orElseThrow(),
+                Rpo.of(audit, view, List.of(new Rpo.Left(held, at(10)))),
+                marks,
+                List.of(new Applied(
+                        "recover",
+                        13_000,
+                        420,
+                        3,
+                        1,
+                        List.of(
+                                new Applied.StepTime("census", 210, "called"),
+                                new Applied.StepTime("await-leader", 6300, "held")))),
+                List.of(
+                        new Stage(
+                                "lab",
+                                List.of("stretchc", "lab", "up", "topologies/stretch.yaml"),
+                                0,
+                                true,
+                                at(2),
+                                List.of("ready")),
+                        new Stage("detection", List.of(), 0, true, at(2.5), List.of()),
+                        new Stage(
+                                "plan recover",
+                                List.of("stretchc", "plan", "recover", "--lost", "us", words),
+                                outcome.good() ? 0 : 4,
+                                outcome.good(),
+                                at(0.5),
+                                List.of(words))),
+                streams);
+    }
+}

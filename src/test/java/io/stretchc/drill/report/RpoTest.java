@@ -1,0 +1,79 @@
+package io.stretchc.drill.report;
+
+import static io.stretchc.drill.report.Drills.at;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.lab.ledger.ClientView;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Which losses a loss excuses. */
+class RpoTest {
+    /** Sequences 1 to 5 at seconds 1 to 5; the loss is at 4.5, and what follows is acknowledged by survivors. */
+    private final ClientView view = Drills.acked(Drills.load(), "a", 1, 2, 3, 4, 5);
+
+    @Test
+    void whatNoSurvivorHadIsThePriceOfTheLoss() {
+        assertThat(rpo(2, 3, 4)).isEqualTo(new Rpo(2, 0, 1.5, 0));
+    }
+
+    @Test
+    void whatASurvivorHadMustNotBeLost() {
+        assertThat(rpo(3, 3, 4).promised()).isEqualTo(1);
+    }
+
+    @Test
+    void whatWasAcknowledgedAfterTheLossMustNotBeLost() {
+        assertThat(rpo(2, 3, 5).promised()).isEqualTo(1);
+    }
+
+    @Test
+    void aStreamThatKeptItsMajorityLosesNothing() {
+        Rpo rpo = Rpo.of(audit(4, 4, 1), view, left(new TreeMap<>()));
+
+        assertThat(rpo.promised()).isEqualTo(1);
+    }
+
+    @Test
+    void lossesThatTheAuditDoesNotNameAreNotExcused() {
+        Rpo rpo = Rpo.of(audit(3, 4, 10), view, left(held(2)));
+
+        assertThat(rpo.promised()).isEqualTo(8);
+    }
+
+    @Test
+    void eachLossExcusesWhatWasAcknowledgedBeforeIt() {
+        List<Rpo.Left> losses = List.of(new Rpo.Left(held(4), at(4.5)), new Rpo.Left(held(2), at(3.5)));
+
+        assertThat(Rpo.of(audit(3, 4, 2), view, losses).promised()).isEqualTo(1);
+    }
+
+    /** A stream whose only copy was wiped begins anew at sequence 1, and so does its consumer. */
+    @Test
+    void aPositionMayGoBackOnlyWithItsStream() {
+        var facts = Drills.audit(0, "a:1", 0, new AuditFacts.Floor(true));
+
+        assertThat(Rpo.of(facts, view, left(held(0))).otherwise()).isZero();
+        assertThat(Rpo.of(facts, view, List.of()).otherwise()).isEqualTo(1);
+    }
+
+    private static List<Rpo.Left> left(SortedMap<String, Long> held) {
+        return List.of(new Rpo.Left(held, at(4.5)));
+    }
+
+    private Rpo rpo(long last, long first, long end) {
+        return Rpo.of(audit(first, end, end - first + 1), view, left(held(last)));
+    }
+
+    private static AuditFacts audit(long first, long last, long lost) {
+        return Drills.audit(lost, "a:" + first + "-" + last, 1.5);
+    }
+
+    private static SortedMap<String, Long> held(long last) {
+        var held = new TreeMap<String, Long>();
+        held.put("A", last);
+        return held;
+    }
+}

@@ -1,0 +1,144 @@
+package io.stretchc.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.run.Driver.Outcome;
+import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.RetagServer;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.StopServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the driver of local processes refuses before it starts anything; {@link LocalServersIT} runs real servers. */
+class ProcessDriverTest {
+    private static final ServerName SERVER = new ServerName("us_1");
+
+    @TempDir
+    private Path home = Path.of("");
+
+    private Path configuration = Path.of("");
+    private Path store = Path.of("");
+    private ProcessDriver driver = driver(home);
+
+    @BeforeEach
+    void files() throws IOException {
+        driver = driver(home);
+        store = Files.createDirectories(home.resolve("data/us_1"));
+        configuration = home.resolve("out/STRETCH/servers/us_1.conf");
+        Files.createDirectories(configuration.getParent());
+        Files.writeString(configuration, "server_name: \"us_1\"\n");
+    }
+
+    private static ProcessDriver driver(Path home) {
+        return new ProcessDriver(
+                Topologies.resolve(Topologies.STRETCH.replace("./data", home + "/data"))
+                        .backbone(),
+                Map.of(),
+                home.resolve("out"),
+                home.resolve("no-such-nats-server"),
+                new ServerVersion(2, 10, 27),
+                home.resolve("copies"),
+                v -> home.resolve("no-such-nats-server"));
+    }
+
+    /** It may be the last copy of something. */
+    @Test
+    void aStoreThatMustBeEmptyAndIsNotIsLeftAsItIs() throws IOException {
+        Path last = Files.writeString(store.resolve("last"), "the last copy");
+
+        assertThat(start(true)).isInstanceOf(Outcome.Failed.class).asString().contains(store.toString());
+
+        assertThat(last).hasContent("the last copy");
+        assertThat(home.resolve("out/STRETCH.logs")).doesNotExist();
+    }
+
+    @Test
+    void aConfigurationThatIsMissingIsNamed() throws IOException {
+        Files.delete(configuration);
+
+        assertThat(start(false)).isInstanceOf(Outcome.Failed.class).asString().contains(configuration.toString());
+    }
+
+    /** The program that gives it a session of its own is started, and says so. */
+    @Test
+    void aBinaryThatIsMissingIsToldInTheLogOrAtOnce() throws IOException {
+        String told = start(true).toString();
+
+        Path log = home.resolve("out/STRETCH.logs/us_1.log");
+        assertThat(told + Files.readString(log)).contains("no-such-nats-server");
+    }
+
+    @Test
+    void aRestartCreatesTheLogDirectory() {
+        driver.restart(new RestartServer(SERVER, Role.SERVER), false);
+
+        assertThat(home.resolve("out/STRETCH.logs/us_1.log")).exists();
+    }
+
+    @Test
+    void aReserveThatTheTopologyDoesNotHaveIsRefused() {
+        assertThat(driver.start(new StartServer(SERVER, Role.STAND_IN, new SiteName("us"), true)))
+                .isInstanceOf(Outcome.Failed.class)
+                .asString()
+                .contains("us_1");
+    }
+
+    /** It has left the topology, and its configuration tells its process. */
+    @Test
+    void aServerWithoutADeclarationCanBeStopped() {
+        assertThat(driver.stop(new StopServer(new ServerName("us_9"), Role.SERVER)))
+                .isInstanceOf(Outcome.Acted.class);
+    }
+
+    @Test
+    void aConfigurationThatIsMissingIsForeseen() {
+        assertThat(driver.foreseen(new StartServer(new ServerName("us_2"), Role.SERVER, new SiteName("us"), true)))
+                .get()
+                .isInstanceOf(Outcome.Failed.class)
+                .asString()
+                .contains("us_2.conf", "stretchc compile");
+    }
+
+    @Test
+    void aServerThatDoesNotRunIsStopped() {
+        assertThat(driver.stop(new StopServer(SERVER, Role.SERVER))).isInstanceOf(Outcome.Acted.class);
+    }
+
+    /** It answers, and no process of this machine is it: it runs elsewhere, and starting it here would make a second one. */
+    @Test
+    void aServerThatRunsElsewhereIsNotStartedHere() {
+        assertThat(driver.restart(new RestartServer(SERVER, Role.SERVER), true))
+                .isInstanceOf(Outcome.Failed.class)
+                .asString()
+                .contains(configuration.toString());
+    }
+
+    @Test
+    void whatDoesNotRunHereIsNeitherRetaggedNorReloadedNorCopied() {
+        assertThat(driver.retag(new RetagServer(SERVER, List.of("ha:2")))).isInstanceOf(Outcome.Failed.class);
+        assertThat(driver.reload(SERVER)).isInstanceOf(Outcome.Failed.class);
+        assertThat(driver.copy(SERVER))
+                .isInstanceOf(Outcome.Failed.class)
+                .asString()
+                .contains("--copies-made");
+
+        assertThat(configuration).hasContent("server_name: \"us_1\"\n");
+        assertThat(home.resolve("copies")).doesNotExist();
+    }
+
+    private Outcome start(boolean blank) {
+        return driver.start(new StartServer(SERVER, Role.SERVER, new SiteName("us"), blank));
+    }
+}

@@ -1,0 +1,90 @@
+package io.stretchc.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfMeaning;
+import io.stretchc.compiler.conf.ConfReader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ToldSettingsTest {
+    /** On the left what the observer makes of the answer of a server. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                // announces an address, and listens everywhere
+                "listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http: 0.0.0.0:8222"
+                        + " | listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http_port: 8222 |",
+                // the same, but its monitoring listens elsewhere: the announced address looks like that of the listener
+                "listen: 10.0.0.1:4222; http: 127.0.0.1:8222"
+                        + " | listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http: 127.0.0.1:8222 |",
+                // announces a name, and listens on one address
+                "listen: 0.0.0.0:4222; client_advertise: n.example:4222; http: 10.0.0.1:8222"
+                        + " | listen: 10.0.0.1:4222; client_advertise: n.example:4222; http_port: 8222 |",
+                // announces nothing
+                "listen: 10.0.0.1:4222; http: 10.0.0.1:8222 | listen: 10.0.0.1:4222; http_port: 8222 |",
+                "listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http: 0.0.0.0:8222"
+                        + " | listen: 10.0.0.1:4222; http: 0.0.0.0:8222 |",
+                // what really differs
+                "listen: 0.0.0.0:4222; http: 0.0.0.0:8222"
+                        + " | listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http_port: 8222 | client_advertise added",
+                "listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http: 0.0.0.0:8222"
+                        + " | listen: 0.0.0.0:4222; http_port: 8222 | client_advertise removed",
+                "listen: 0.0.0.0:4222; http: 0.0.0.0:8222 | listen: 0.0.0.0:4222; http_port: 8223 | http_port raised",
+                "listen: 0.0.0.0:4222; http: 0.0.0.0:8222 | listen: 0.0.0.0:4222; http: 127.0.0.1:8222 | http changed",
+                "listen: 10.0.0.1:4222; http: 10.0.0.1:8222 | listen: 10.0.0.2:4222; http: 10.0.0.1:8222 | listen changed"
+            })
+    void addressesAreComparedAsAServerReportsThem(String reported, String compiled, @Nullable String difference)
+            throws ConfException {
+        ConfBlock told = read(reported);
+        ConfBlock configuration = read(compiled);
+
+        assertThat(SettingChanges.between(ToldSettings.of(told, configuration), ToldSettings.of(configuration, told)))
+                .extracting(c -> c.name() + " " + c.how().word())
+                .isEqualTo(difference == null ? List.of() : List.of(difference));
+    }
+
+    /** Up to 2.9, a server reports neither of the two, whatever its configuration is. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "domain: hub | domain: hub, unique_tag: u |",
+                "domain: hub, sync_interval: 2m | domain: hub, unique_tag: u, sync_interval: 2m | jetstream.unique_tag added",
+                "domain: hub, unique_tag: u, sync_interval: 2m | domain: hub, sync_interval: 2m | jetstream.unique_tag removed"
+            })
+    void theUniqueTagIsComparedWhereServersReportIt(String reported, String compiled, @Nullable String difference)
+            throws ConfException {
+        String block = "listen: 10.0.0.1:4222; jetstream { %s }";
+        addressesAreComparedAsAServerReportsThem(block.formatted(reported), block.formatted(compiled), difference);
+    }
+
+    /** A server also reports the accounts that every server has, and no users; one that was not asked reports no account. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "accounts { $G {}, $SYS {}, A { jetstream: true } } | accounts { A { users: [ { user: a } ] } } |",
+                "accounts { $G {}, $SYS {}, A {} } | accounts { A {}, B {} } | accounts.B added",
+                "accounts { $G {}, $SYS {} } | accounts { A {} } | accounts.A added",
+                "accounts { $G {}, $SYS {}, A {}, B {} } | accounts { A {} } | accounts.B removed",
+                "server_name: a | accounts { A {} } |"
+            })
+    void accountsAreComparedByTheirNames(String reported, String compiled, @Nullable String difference)
+            throws ConfException {
+        addressesAreComparedAsAServerReportsThem(
+                reported.contains("accounts") ? "server_name: a; " + reported : reported,
+                "server_name: a; " + compiled,
+                difference);
+    }
+
+    private static ConfBlock read(String text) throws ConfException {
+        return ConfMeaning.of(ConfReader.plain().read("nats.conf", text));
+    }
+}

@@ -1,0 +1,52 @@
+package io.stretchc.lab.driver;
+
+import io.stretchc.Topologies;
+import io.stretchc.binary.Origin;
+import io.stretchc.binary.ServerBinary;
+import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.lab.process.Lab;
+import io.stretchc.lab.process.LabHome;
+import io.stretchc.lab.process.LabName;
+import io.stretchc.lab.process.LabPlan;
+import io.stretchc.language.topology.ServerVersion;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** A lab of the stretched cluster, of which nothing is started, and the driver of its servers. */
+public record MadeLab(LocalServer server, LabDriver driver) {
+    private static final LabName NAME = new LabName("test");
+
+    /** Secrets that everybody knows. */
+    private static final LabPlan.Secrets SECRETS = new LabPlan.Secrets("password", new LabPlan.Key("SEED", "UKEY"));
+
+    /**
+     * Makes it below a directory.
+     *
+     * @param firstPort of its servers
+     */
+    public static MadeLab of(Path directory, Path binary, int firstPort) throws LocalServerException {
+        LabHome home =
+                LabHome.of(Map.of("STRETCHC_STATE", directory.resolve("state").toString()));
+        var plan = new LabPlan(
+                NAME,
+                directory.resolve("topology.yaml"),
+                Topologies.resolve(Topologies.STRETCH),
+                firstPort,
+                false,
+                null,
+                model -> new ServerBinary(binary, new ServerVersion(2, 10, 27), Origin.PATH),
+                new ConfigCompiler(Topologies.templates())::compile,
+                SECRETS);
+        try (Lab lab = Lab.make(home, plan, Map.of()).lab()) {
+            LocalServer us1 = lab.state().servers().stream()
+                    .filter(s -> s.name().text().equals("us_1"))
+                    .findFirst()
+                    .orElseThrow();
+            return new MadeLab(
+                    us1,
+                    new LabDriver(home, NAME, "STRETCH", Map.of(), directory.resolve("copies"), v -> Path.of("none")));
+        }
+    }
+}
