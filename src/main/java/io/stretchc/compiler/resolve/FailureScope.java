@@ -1,124 +1,126 @@
 package io.stretchc.compiler.resolve;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.ServerSpec;
-import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Any set of servers that are lost together, taken as a site of its own: {@code us_1,us_2,emea}. What holds for the loss
- * of a site, from the choice of the technique to the attestation, holds for it in the same way. Names are those of
- * servers and of sites. The other servers of their sites stay where they are, and keep their tags.
+ * The servers that fail together: a whole site, or any set of servers.
+ *
+ * <p>Plans and scenarios store a scope as a {@link SiteName}. For a set of servers that is the comma-separated list of
+ * its members, such as {@code emea,us_1,us_2}. Only this type knows that encoding.
+ *
+ * <p>Planning treats every scope as a site: {@link #applyTo} moves the servers of a set into a site of their own. All
+ * rules for the loss of a site, from the choice of the technique to the attestation, then hold for the set too.
  */
-public record FailureScope(ResolvedTopology topology, SiteName name, SortedSet<String> parts) {
-    /** The name of the set: its parts in order, without those that are named twice. */
-    public static SiteName named(Collection<?> parts) {
-        return new SiteName(parts.stream()
-                .flatMap(p -> Arrays.stream(p.toString().split(",", -1)))
+public sealed interface FailureScope {
+    /** Returns the name under which plans store this scope, and under which {@link #applyTo} makes it a site. */
+    SiteName siteName();
+
+    /** Returns the members that are neither a site, a server nor an arbiter of the topology, sorted. */
+    List<String> findUnknownMembers(ResolvedTopology topology);
+
+    /**
+     * Returns the topology in which this scope is one site. Unknown members are taken for servers that were removed
+     * from the topology, and that the live cluster may still count as peers.
+     */
+    ResolvedTopology applyTo(ResolvedTopology topology);
+
+    /** One site of the topology, with its standby servers. */
+    record WholeSite(SiteName siteName) implements FailureScope {
+        @Override
+        public List<String> findUnknownMembers(ResolvedTopology topology) {
+            return topology.source().site(siteName).isPresent() ? List.of() : List.of(siteName.text());
+        }
+
+        @Override
+        public ResolvedTopology applyTo(ResolvedTopology topology) {
+            return topology;
+        }
+    }
+
+    /**
+     * Any set of servers. The other servers of their sites stay where they are, and keep their tags.
+     *
+     * @param members names of servers and arbiters; the name of a site stands for all of its servers
+     */
+    record ServerSet(List<String> members) implements FailureScope {
+        private static final String SEPARATOR = ",";
+
+        public ServerSet {
+            members = List.copyOf(members);
+        }
+
+        private static ServerSet parse(String text) {
+            return new ServerSet(List.of(text.split(SEPARATOR, -1)));
+        }
+
+        @Override
+        public SiteName siteName() {
+            return new SiteName(String.join(SEPARATOR, members));
+        }
+
+        @Override
+        public List<String> findUnknownMembers(ResolvedTopology topology) {
+            return members.stream()
+                    .filter(member -> !isKnown(topology, member))
+                    .distinct()
+                    .sorted()
+                    .toList();
+        }
+
+        private static boolean isKnown(ResolvedTopology topology, String member) {
+            var server = new ServerName(member);
+            return topology.source().site(new SiteName(member)).isPresent()
+                    || topology.backbone().server(server).isPresent()
+                    || ServerModel.names(topology.backbone().reserves(Role.ARBITER))
+                            .contains(server);
+        }
+
+        @Override
+        public ResolvedTopology applyTo(ResolvedTopology topology) {
+            boolean alreadyApplied = topology.source().site(siteName()).isPresent();
+            return alreadyApplied ? topology : new ServerSetRegrouper(topology, this).regroup();
+        }
+    }
+
+    /** Reads a stored scope. It takes the topology to tell the name of a site from the name of a single server. */
+    static FailureScope of(ResolvedTopology topology, SiteName stored) {
+        ServerSet servers = ServerSet.parse(stored.text());
+        boolean isSite =
+                servers.members().size() == 1 && topology.source().site(stored).isPresent();
+        return isSite ? new WholeSite(stored) : servers;
+    }
+
+    /**
+     * Returns the stored name of the scope that consists of these servers and sites: sorted and without duplicates. An
+     * element may itself be a stored name, or a comma-separated list from the command line.
+     */
+    static SiteName named(Collection<?> names) {
+        List<String> members = names.stream()
+                .flatMap(name -> ServerSet.parse(name.toString()).members().stream())
                 .map(String::strip)
-                .filter(p -> !p.isEmpty())
+                .filter(member -> !member.isEmpty())
                 .distinct()
                 .sorted()
-                .collect(Collectors.joining(",")));
-    }
-
-    /** The names of servers and sites that the name of a set consists of. */
-    public static List<String> parts(SiteName name) {
-        return List.of(name.text().split(",", -1));
-    }
-
-    /**
-     * The topology in which these servers are a site of that name; the same topology if it has a site of that name, or
-     * lacks one of its parts.
-     */
-    public static ResolvedTopology in(ResolvedTopology topology, SiteName name) {
-        return unknown(topology, name).isEmpty() ? withUndeclared(topology, name) : topology;
-    }
-
-    /**
-     * The same topology also if it lacks some of the parts: these are then taken for servers that it no longer has, and
-     * that a live cluster may still count.
-     */
-    public static ResolvedTopology withUndeclared(ResolvedTopology topology, SiteName name) {
-        return topology.source().site(name).isPresent()
-                ? topology
-                : of(topology, name).regrouped();
-    }
-
-    /** The parts of a name that are neither servers nor sites of the topology. */
-    public static List<String> unknown(ResolvedTopology topology, SiteName name) {
-        return of(topology, name).unknown();
-    }
-
-    private static FailureScope of(ResolvedTopology topology, SiteName name) {
-        return new FailureScope(topology, name, new TreeSet<>(parts(name)));
-    }
-
-    private List<String> unknown() {
-        return parts.stream()
-                .filter(p -> topology.source().site(new SiteName(p)).isEmpty())
-                .filter(p -> topology.backbone().server(new ServerName(p)).isEmpty())
-                .filter(p -> topology.backbone().reserves(Role.ARBITER).stream()
-                        .noneMatch(a -> a.name().text().equals(p)))
                 .toList();
+        return new ServerSet(members).siteName();
     }
 
-    private ResolvedTopology regrouped() {
-        var sites = new ArrayList<Site>();
-        var lost = new ArrayList<ServerSpec>();
-        int replacements = 0;
-        for (Site site : topology.source().sites()) {
-            Map<Boolean, List<ServerSpec>> servers = site.servers().stream()
-                    .collect(Collectors.partitioningBy(
-                            s -> whole(site) || parts.contains(s.currentName().text())));
-            List<ServerSpec> gone = servers.getOrDefault(true, List.of());
-            replacements = gone.isEmpty() ? replacements : Math.max(replacements, site.replacements());
-            lost.addAll(gone);
-            sites.add(site.with(servers.getOrDefault(false, List.of())));
-        }
-        sites.add(new Site(
-                name, null, null, false, topology.source().defaults(), lost, List.of(), List.of(), replacements));
-        ClusterModel backbone = topology.backbone();
-        // nothing is known of them but their names
-        Stream<ServerModel> undeclared =
-                unknown().stream().map(n -> ServerModel.former(new ServerName(n), Role.SERVER, name, "", ""));
-        return new ResolvedTopology(
-                topology.source().with(sites),
-                backbone.grouped(
-                        Stream.concat(backbone.servers().stream().map(s -> grouped(s, lost)), undeclared)
-                                .toList(),
-                        backbone.reserves().stream().map(s -> grouped(s, lost)).toList()),
-                topology.leafClusters(),
-                topology.doubts());
+    /** Returns the names of the servers and sites that a stored scope consists of. */
+    static List<String> parts(SiteName stored) {
+        return ServerSet.parse(stored.text()).members();
     }
 
-    /** A server belongs to the set itself; its replacement does so in its place; the reserves of a whole site do, too. */
-    private ServerModel grouped(ServerModel server, List<ServerSpec> lost) {
-        String own = server.name().text();
-        boolean of = switch (server.role()) {
-            case SERVER, ARBITER -> parts.contains(own);
-            case REPLACEMENT ->
-                lost.stream().anyMatch(s -> own.startsWith(s.name().text() + "."));
-            case STAND_IN -> false;
-        };
-        boolean site = topology.source().site(server.site()).filter(this::whole).isPresent();
-        return of || site ? server.with(server.role(), name) : server;
+    /** Returns the topology in which a stored scope is one site, or the unchanged topology if a member is unknown. */
+    static ResolvedTopology in(ResolvedTopology topology, SiteName stored) {
+        FailureScope scope = of(topology, stored);
+        return scope.findUnknownMembers(topology).isEmpty() ? scope.applyTo(topology) : topology;
     }
 
-    /** Returns whether a site is lost as a whole: by its name, or because each of its servers is named. */
-    private boolean whole(Site site) {
-        return parts.contains(site.name().text())
-                || (!site.servers().isEmpty()
-                        && site.servers().stream()
-                                .allMatch(s -> parts.contains(s.currentName().text())));
+    /** Returns the topology in which a stored scope is one site; see {@link #applyTo} for unknown members. */
+    static ResolvedTopology withUndeclared(ResolvedTopology topology, SiteName stored) {
+        return of(topology, stored).applyTo(topology);
     }
 }

@@ -18,6 +18,31 @@ class FailureScopeTest {
     }
 
     @Test
+    void onlyTheNameOfADeclaredSiteIsReadAsAWholeSite() {
+        assertThat(FailureScope.of(TOPOLOGY, new SiteName("us")))
+                .isEqualTo(new FailureScope.WholeSite(new SiteName("us")));
+        assertThat(FailureScope.of(TOPOLOGY, new SiteName("us_1")))
+                .isEqualTo(new FailureScope.ServerSet(List.of("us_1")));
+        assertThat(FailureScope.of(TOPOLOGY, new SiteName("emea,us_1")))
+                .isEqualTo(new FailureScope.ServerSet(List.of("emea", "us_1")));
+    }
+
+    @Test
+    void aStoredNameSurvivesTheRoundTripEvenIfUnsorted() {
+        var stored = new SiteName("us_2,emea_1");
+
+        assertThat(FailureScope.of(TOPOLOGY, stored).siteName()).isEqualTo(stored);
+    }
+
+    @Test
+    void regroupingTwiceChangesNothing() {
+        var stored = new SiteName("emea_1,us_1");
+        ResolvedTopology regrouped = FailureScope.in(TOPOLOGY, stored);
+
+        assertThat(FailureScope.in(regrouped, stored)).isSameAs(regrouped);
+    }
+
+    @Test
     void theServersAreASiteAndTheOthersStay() {
         SiteName lost = new SiteName("emea_1,us_1");
         ResolvedTopology there = FailureScope.in(TOPOLOGY, lost);
@@ -52,7 +77,7 @@ class FailureScopeTest {
     void aSiteOfThatNameStaysWhatItIsAndUnknownNamesAreTold() {
         assertThat(FailureScope.in(TOPOLOGY, new SiteName("us"))).isSameAs(TOPOLOGY);
         assertThat(FailureScope.in(TOPOLOGY, new SiteName("us_1,us_9"))).isSameAs(TOPOLOGY);
-        assertThat(FailureScope.unknown(TOPOLOGY, new SiteName("us_1,us_9,mars")))
+        assertThat(FailureScope.of(TOPOLOGY, new SiteName("us_1,us_9,mars")).findUnknownMembers(TOPOLOGY))
                 .containsExactly("mars", "us_9");
     }
 
@@ -60,7 +85,7 @@ class FailureScopeTest {
     void anArbiterCanBeLostToo() {
         SiteName lost = new SiteName("emea_1,emea_4");
 
-        assertThat(FailureScope.unknown(TOPOLOGY, lost)).isEmpty();
+        assertThat(FailureScope.of(TOPOLOGY, lost).findUnknownMembers(TOPOLOGY)).isEmpty();
         assertThat(in(FailureScope.in(TOPOLOGY, lost), "emea_4")).isEqualTo(lost);
     }
 
