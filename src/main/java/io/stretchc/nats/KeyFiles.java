@@ -35,11 +35,16 @@ public final class KeyFiles {
         return new Credentials.NkeySeed(seed.group());
     }
 
-    /** Creates a new key of a user. */
+    // REMOVE: use generateUserNkey()
     public static LabPlan.Key freshUser() {
+        UserNkey key = generateUserNkey();
+        return new LabPlan.Key(key.seed(), key.publicKey());
+    }
+
+    public static UserNkey generateUserNkey() {
         try {
             NKey key = NKey.createUser(new SecureRandom());
-            return new LabPlan.Key(new String(key.getSeed()), new String(key.getPublicKey()));
+            return new UserNkey(new String(key.getSeed()), new String(key.getPublicKey()));
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("every Java makes keys", e);
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.stretchc.platform.json.JsonText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -115,7 +116,17 @@ public interface ClusterQuery extends AutoCloseable {
             return this instanceof Answer answer ? JsonText.tree(answer.text()) : MissingNode.getInstance();
         }
 
-        /** An answer. */
+        /** Returns the JetStream error in the response. Empty on success, and also if there was no response. */
+        default Optional<JetStreamApiError> error() {
+            return this instanceof Answer answer ? JetStreamApiError.parse(answer.text()) : Optional.empty();
+        }
+
+        /** Returns whether a server responded with the given JetStream error. */
+        default boolean hasError(ErrorCode code) {
+            return error().filter(error -> error.is(code)).isPresent();
+        }
+
+        /** A server responded. */
         record Answer(String text) implements Reply {}
 
         /** Nobody listens on the subject (nats-server's status 503). */

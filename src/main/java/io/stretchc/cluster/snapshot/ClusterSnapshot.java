@@ -258,4 +258,9 @@ public record ClusterSnapshot(
     public List<ServerState> voters() {
         return Stream.concat(members().stream(), partners().stream()).toList();
     }
+
+    /** Returns whether the observation missed anything about an object of the given kind. */
+    public boolean hasGap(Gap.Kind kind) {
+        return gaps.stream().anyMatch(gap -> gap.kind() == kind);
+    }
 }

@@ -29,6 +29,11 @@ public record ConsumerState(
         members = InOrder.of(members, Member.BY_PEER);
     }
 
+    /** Parses {@link #json}. Keep the result if you need several settings. */
+    public ParsedConsumerConfig parsedConfig() {
+        return ParsedConsumerConfig.parse(json);
+    }
+
     ConsumerState redacted() {
         return new ConsumerState(name, durable, replicas, JsonRedaction.redact(json), members, now);
     }

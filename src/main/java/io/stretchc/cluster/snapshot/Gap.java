@@ -1,16 +1,75 @@
 package io.stretchc.cluster.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.topology.ServerName;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * Something that could not be seen.
+ * Something that an observation could not see. Create gaps with the factory methods, and test them with {@link #kind},
+ * {@link #isAboutServer} and {@link #isAboutAccount}: snapshot files store the kind as a prefix of the subject, and only
+ * this class knows that encoding.
  *
- * @param subject what could not be seen, such as {@code account ORDERS} or {@code server us_1}
- * @param reason the reason in a few words
+ * @param subject what could not be seen, for display, such as {@code account ORDERS} or {@code server us_1}
+ * @param reason why, for display
  */
 public record Gap(
         @JsonProperty("subject") String subject,
         @JsonProperty("reason") String reason) implements Comparable<Gap> {
+    /** The kind of object that a gap is about. */
+    public enum Kind {
+        SERVER("server "),
+        ACCOUNT("account "),
+        STREAM("stream "),
+        /** No particular object, such as a malformed reply to the server ping. */
+        OTHER("");
+
+        private final String prefix;
+
+        Kind(String prefix) {
+            this.prefix = prefix;
+        }
+    }
+
+    public static Gap ofServer(ServerName server, String reason) {
+        return new Gap(Kind.SERVER.prefix + server.text(), reason);
+    }
+
+    public static Gap ofAccount(String account, String reason) {
+        return new Gap(Kind.ACCOUNT.prefix + account, reason);
+    }
+
+    public static Gap ofStream(String account, String stream, String reason) {
+        return new Gap(Kind.STREAM.prefix + account + "/" + stream, reason);
+    }
+
+    /** Creates a gap in the discovery of servers that cannot be attributed to any one of them. */
+    public static Gap ofCensus(String reason) {
+        return new Gap("census", reason);
+    }
+
+    public Kind kind() {
+        for (Kind kind : List.of(Kind.SERVER, Kind.ACCOUNT, Kind.STREAM)) {
+            if (subject.startsWith(kind.prefix)) {
+                return kind;
+            }
+        }
+        return Kind.OTHER;
+    }
+
+    /** Returns the account, if this is a gap of kind {@link Kind#ACCOUNT}. */
+    public Optional<String> account() {
+        return kind() == Kind.ACCOUNT ? Optional.of(subject.substring(Kind.ACCOUNT.prefix.length())) : Optional.empty();
+    }
+
+    public boolean isAboutServer(ServerName server) {
+        return subject.equals(Kind.SERVER.prefix + server.text());
+    }
+
+    public boolean isAboutAccount(String account) {
+        return subject.equals(Kind.ACCOUNT.prefix + account);
+    }
+
     @Override
     public int compareTo(Gap other) {
         int bySubject = subject.compareTo(other.subject);

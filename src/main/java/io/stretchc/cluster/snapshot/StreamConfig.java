@@ -2,8 +2,8 @@ package io.stretchc.cluster.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.JsonRedaction;
-import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.platform.json.Inline;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Key;
 import java.util.List;
 import java.util.Optional;
@@ -25,36 +25,38 @@ public record StreamConfig(
         @JsonProperty("storage") String storage,
         @JsonProperty("retention") String retention,
         @JsonProperty("config") @Key(json = true) String json) {
-    /** The digits that fit into a number. */
-    private static final int LONGEST = 18;
 
     public StreamConfig {
         placementTags = List.copyOf(placementTags);
         subjects = List.copyOf(subjects);
     }
 
-    /** A limit of its configuration by name, such as {@code max_msgs}; 0 if there is none. */
+    /** Parses {@link #json}. Keep the result if you need several settings. */
+    public ParsedStreamConfig parsed() {
+        return ParsedStreamConfig.parse(json);
+    }
+
+    public boolean isFileStorage() {
+        return storage.equals("file");
+    }
+
+    public boolean isMemoryStorage() {
+        return storage.equals("memory");
+    }
+
+    /** Returns whether messages stay until a limit is reached, as opposed to interest or work-queue retention. */
+    public boolean hasLimitsRetention() {
+        return retention.equals("limits");
+    }
+
+    // REMOVE: use parsed().maxBytes(), maxMessages() or maxConsumers()
     public long limit(String name) {
-        return number(json, name);
+        return Math.max(0, JsonText.tree(json).path(name).asLong());
     }
 
-    /** The number, or the text that begins with one, that a configuration in canonical JSON has under a name; 0 if none. */
-    public static long number(String json, String name) {
-        int at = json.indexOf('"' + name + "\":");
-        int from = at + name.length() + 3;
-        if (at >= 0 && from < json.length() && json.charAt(from) == '"') {
-            from++;
-        }
-        int to = from;
-        while (at >= 0 && to < json.length() && to - from < LONGEST && Character.isDigit(json.charAt(to))) {
-            to++;
-        }
-        return at < 0 || to == from ? 0 : Long.parseLong(json.substring(from, to));
-    }
-
-    /** The name of the stream that it mirrors; empty if it is an ordinary stream. */
+    /** Returns the name of the stream that this one mirrors. */
     public Optional<String> mirror() {
-        return json.contains("\"mirror\"") ? new StreamSettings(json).mirrorName() : Optional.empty();
+        return parsed().mirror().map(StreamSource::name);
     }
 
     /** Returns whether a server reported it. None does for a stream without a reachable replica. */
@@ -64,7 +66,7 @@ public record StreamConfig(
 
     /** The names of the streams that it sources. */
     public List<String> sources() {
-        return json.contains("\"sources\"") ? new StreamSettings(json).sourceNames() : List.of();
+        return parsed().sources().stream().map(StreamSource::name).distinct().toList();
     }
 
     /** Returns this configuration without the values that look like secrets. */

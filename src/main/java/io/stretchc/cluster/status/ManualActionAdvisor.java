@@ -33,7 +33,8 @@ record ManualActionAdvisor(Situation at, String ending, List<NextStep> steps) {
         streams();
         boolean led = at.meta().size() == 0 || at.meta().leader() != null;
         if (led && (at.catchingUp() > 0 || !at.meta().behind().isEmpty())) {
-            steps.add(new NextStep(
+            steps.add(NextStep.run(
+                    NextStep.Kind.CHECK_AGAIN,
                     "Replicas are catching up by themselves. If one stays behind for minutes, let another server lead its stream: `nats stream cluster step-down STREAM`. Watch them:",
                     "stretchc status --watch " + ending));
         }
@@ -84,7 +85,7 @@ record ManualActionAdvisor(Situation at, String ending, List<NextStep> steps) {
     }
 
     private void look(String text) {
-        steps.add(new NextStep(text, "stretchc status " + ending));
+        steps.add(NextStep.run(NextStep.Kind.CHECK_AGAIN, text, "stretchc status " + ending));
     }
 
     private void mend(boolean broken, Invariant invariant) {
@@ -95,6 +96,6 @@ record ManualActionAdvisor(Situation at, String ending, List<NextStep> steps) {
     }
 
     private void say(String text) {
-        steps.add(new NextStep(text, null));
+        steps.add(NextStep.manual(text));
     }
 }

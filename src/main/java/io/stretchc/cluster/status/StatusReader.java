@@ -69,15 +69,19 @@ public final class StatusReader {
                 .filter(s -> e.declared().of(s).isEmpty())
                 .count();
         var next = new ArrayList<NextStep>();
-        survey.caveat().ifPresent(caveat -> next.add(new NextStep(caveat, null)));
+        survey.caveat().ifPresent(caveat -> next.add(NextStep.manual(caveat)));
         if (split == null) {
             next.addAll(due);
             new ManualActionAdvisor(at, ending, next).add();
         } else {
-            next.add(new NextStep(split.advice() + " To check that they have stopped:", "stretchc status " + ending));
+            next.add(NextStep.run(
+                    NextStep.Kind.CHECK_AGAIN,
+                    split.advice() + " To check that they have stopped:",
+                    "stretchc status " + ending));
         }
         if (next.isEmpty()) {
-            next.add(new NextStep("Check the invariants one by one:", "stretchc verify " + ending));
+            next.add(NextStep.run(
+                    NextStep.Kind.VERIFY, "Check the invariants one by one:", "stretchc verify " + ending));
         }
         return new ClusterStatus(
                 e.cluster().name(),
@@ -190,7 +194,6 @@ public final class StatusReader {
                 .flatMap(s -> s.servers().stream())
                 .map(s -> new ServerName(s.name().text()))
                 .filter(n -> e.cluster().server(n).isEmpty());
-        return Stream.concat(e.who().silent().stream(), former)
-                .anyMatch(n -> gap.subject().equals("server " + n));
+        return Stream.concat(e.who().silent().stream(), former).anyMatch(gap::isAboutServer);
     }
 }

@@ -4,25 +4,28 @@ import static io.stretchc.cluster.status.Invariant.IV407;
 import static io.stretchc.cluster.status.ProblemKind.BEYOND_THRESHOLD;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Origin;
 import io.stretchc.language.diag.Messages;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Checks the thresholds that streams and consumers name in their metadata, {@code io.nats.monitor.*}. `nats server
  * check` reads the same. Those about times of deliveries, waiting requests and subjects are left to it: servers are not asked for
  * these.
  */
-record ThresholdChecks(Findings findings, StreamState stream, String json) {
+record ThresholdChecks(Findings findings, StreamState stream, Map<String, String> metadata) {
     private static final String PREFIX = "io.nats.monitor.";
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
     static void judge(CheckContext e, StreamState stream, Findings f) {
         StreamState.Copy copy = stream.copy(stream.now().leader()).orElse(null);
-        var own = new ThresholdChecks(f, stream, stream.config().json());
-        if (copy != null && own.json.contains(PREFIX)) {
+        var own = new ThresholdChecks(f, stream, stream.config().parsed().metadata());
+        if (copy != null) {
             List<Origin> origins = stream.now().origins();
             long lag = origins.stream().mapToLong(Origin::lag).max().orElse(0);
             long behind = stream.members().stream()
@@ -38,8 +41,8 @@ record ThresholdChecks(Findings findings, StreamState stream, String json) {
         }
         for (ConsumerState c : stream.consumers()) {
             ConsumerState.Now now = c.now();
-            if (now != null && c.json().contains(PREFIX)) {
-                var its = new ThresholdChecks(f, stream, c.json());
+            if (now != null) {
+                var its = new ThresholdChecks(f, stream, c.parsedConfig().metadata());
                 String whose = " of the consumer " + Messages.of(c.name());
                 its.judge("outstanding-ack-critical", now.ackPending(), (v, t) -> v >= t, "open messages" + whose);
                 its.judge("unprocessed-critical", now.pending(), (v, t) -> v >= t, "unread messages" + whose);
@@ -48,10 +51,15 @@ record ThresholdChecks(Findings findings, StreamState stream, String json) {
     }
 
     private void judge(String name, long value, BiPredicate<Long, Long> beyond, String what) {
-        long threshold = StreamConfig.number(json, PREFIX + name);
+        long threshold = leadingNumber(metadata.getOrDefault(PREFIX + name, ""));
         if (threshold > 0 && beyond.test(value, threshold)) {
             findings.stream(IV407, BEYOND_THRESHOLD, stream, List.of(), """
                     There are %s %s, and `%s` is %s.""", value, what, PREFIX + name, threshold);
         }
+    }
+
+    private static long leadingNumber(String text) {
+        Matcher number = NUMBER.matcher(text);
+        return number.lookingAt() ? Long.parseLong(number.group()) : 0;
     }
 }

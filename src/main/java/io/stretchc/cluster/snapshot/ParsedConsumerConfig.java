@@ -1,0 +1,62 @@
+package io.stretchc.cluster.snapshot;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.platform.json.JsonText;
+import java.util.Map;
+
+/**
+ * An immutable, typed view of a consumer configuration in the JSON of the JetStream API. Fields that stretchc does not
+ * know are kept, because an update replaces the entire configuration.
+ */
+public final class ParsedConsumerConfig {
+    private final ObjectNode fields;
+
+    private ParsedConsumerConfig(ObjectNode fields) {
+        this.fields = fields;
+    }
+
+    /** Parses a configuration. Text that is not a JSON object gives a configuration without fields. */
+    public static ParsedConsumerConfig parse(String json) {
+        return from(JsonText.tree(json));
+    }
+
+    /** Wraps a parsed configuration, such as the {@code config} of a CONSUMER.INFO response. */
+    public static ParsedConsumerConfig from(JsonNode config) {
+        return new ParsedConsumerConfig(
+                config instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode());
+    }
+
+    public boolean isDurable() {
+        return !fields.path("durable_name").asText("").isEmpty();
+    }
+
+    /** Returns the configured number of replicas; 0 means as many as the stream has. */
+    public int replicas() {
+        return fields.path("num_replicas").asInt();
+    }
+
+    /** Returns whether the consumer has a subject filter. */
+    public boolean isFiltered() {
+        return fields.has("filter_subject") || fields.has("filter_subjects");
+    }
+
+    public Map<String, String> metadata() {
+        return ParsedStreamConfig.metadataOf(fields);
+    }
+
+    public ParsedConsumerConfig withReplicas(int replicas) {
+        return new ParsedConsumerConfig(fields.deepCopy().put("num_replicas", replicas));
+    }
+
+    /** Returns a mutable copy of all fields, for building a request. */
+    public ObjectNode toTree() {
+        return fields.deepCopy();
+    }
+
+    /** Writes all fields, in their original order. */
+    public String toJson() {
+        return JsonText.line(fields);
+    }
+}
