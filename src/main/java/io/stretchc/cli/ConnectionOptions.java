@@ -1,6 +1,7 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Connection;
+import io.stretchc.application.session.ConnectionOption;
 import io.stretchc.application.session.Console;
 import io.stretchc.nats.CredentialsException;
 import java.util.LinkedHashMap;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Options for the login to a cluster, in the terms of the {@code nats} CLI; they win over its environment variables. Without any, the login is that of a running lab of the topology, then of the topology's own users, then of the selected context.
@@ -42,16 +42,18 @@ final class ConnectionOptions extends Options {
 
     /** The topology of the lab that is meant, if that is clear. */
     Optional<String> ofLab(Console console) throws CredentialsException {
-        return connection().anyLab(console).map(l -> l.topology().toString());
+        return connection()
+                .findDefaultLocalCluster(console)
+                .map(l -> l.topologyFile().toString());
     }
 
     /** The connection that these options ask for. */
     Connection connection() {
-        var given = new LinkedHashMap<String, String>();
+        var given = new LinkedHashMap<ConnectionOption, String>();
         for (Value<@Nullable String> option : texts) {
             String value = option.get();
             if (value != null) {
-                given.put(((OptionSpec) option.spec()).longestName(), value);
+                given.put(ConnectionOption.values()[texts.indexOf(option)], value);
             }
         }
         return new Connection(given, tlsFirst.get(), accountContexts.get());

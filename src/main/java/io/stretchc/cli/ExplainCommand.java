@@ -70,7 +70,7 @@ final class ExplainCommand extends Command {
     }
 
     private static ExitCode key(Console console, String name) {
-        TopologyKey topology = console.engines().schema().explained();
+        TopologyKey topology = Resources.topologySchema().explained();
         // as in messages, which number the entries of lists
         String path = name.replaceAll("\\[\\d*]", "").replaceFirst("^" + TOPOLOGY + "[.]", "");
         Optional<TopologyKey> key = path.equals(TOPOLOGY)

@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.Labs;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
@@ -38,7 +38,7 @@ abstract class LabAction extends Command {
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        Labs labs = Labs.of(console.environment());
+        LabCatalog labs = LabCatalog.of(console.environment());
         var targets = new ArrayList<>(words.get());
         LabState state = whole ? selection.only(labs, targets) : selection.select(labs, targets);
         try (Lab lab = Lab.open(labs.home(), state.name(), console.environment())) {

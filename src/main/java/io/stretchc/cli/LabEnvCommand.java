@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.Labs;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
@@ -31,7 +31,7 @@ final class LabEnvCommand extends Command {
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        LabState lab = selection.only(Labs.of(console.environment()), topology.get());
+        LabState lab = selection.only(LabCatalog.of(console.environment()), topology.get());
         LabState.Cluster cluster = lab.backbone();
         String name = account.get() == null ? cluster.system() : account.get();
         if (!name.equals(cluster.system()) && !cluster.accounts().contains(name)) {

@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.Labs;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
@@ -26,7 +26,7 @@ final class LabLogsCommand extends Command {
     @Override
     ExitCode run(Console console) throws LocalServerException {
         atLeast(1, lines);
-        Labs labs = Labs.of(console.environment());
+        LabCatalog labs = LabCatalog.of(console.environment());
         var named = new ArrayList<>(targets.get());
         LabState lab = selection.select(labs, named);
         List<LocalServer> servers = named.isEmpty() ? lab.servers() : new Targets(lab).everything(named);

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.session.Labs;
+import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.language.diag.Messages;
@@ -21,7 +21,7 @@ final class LabSelection extends Options {
     }
 
     /** Selects the lab of a command that takes nothing but its topology. */
-    LabState only(Labs labs, List<String> topology) throws LocalServerException {
+    LabState only(LabCatalog labs, List<String> topology) throws LocalServerException {
         var rest = new ArrayList<>(topology);
         LabState selected = select(labs, rest);
         if (!rest.isEmpty()) {
@@ -36,7 +36,7 @@ final class LabSelection extends Options {
      *
      * @param words the arguments of the command line; a topology file among them selects the lab, and is removed
      */
-    LabState select(Labs labs, List<String> words) throws LocalServerException {
+    LabState select(LabCatalog labs, List<String> words) throws LocalServerException {
         Optional<String> file =
                 words.stream().filter(w -> w.matches("(?s).*\\.ya?ml")).findFirst();
         if (file.isPresent() && !Files.exists(Path.of(file.get()))) {
@@ -54,6 +54,6 @@ final class LabSelection extends Options {
             throw LocalServerException.invalid(
                     "There is no lab of " + made + " on this machine; `stretchc lab up` starts one.");
         }
-        return Labs.one(same);
+        return LabCatalog.selectOnly(same);
     }
 }

@@ -1,9 +1,9 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.lab.LabView;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.Labs;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
 import java.util.List;
@@ -23,7 +23,7 @@ final class LabStatusCommand extends Command {
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        Labs labs = Labs.of(console.environment());
+        LabCatalog labs = LabCatalog.of(console.environment());
         List<LabState> shown = selection.name().isPresent() || !topology.get().isEmpty()
                 ? List.of(selection.only(labs, topology.get()))
                 : labs.home().all();

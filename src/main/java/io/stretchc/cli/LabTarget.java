@@ -1,5 +1,6 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.lab.LabAccess;
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.lab.process.LabState;
@@ -32,7 +33,7 @@ final class LabTarget extends Options {
 
     /** The lab that runs the cluster, if there is one. */
     Optional<LabState> lab(Console console, @Nullable ResolvedTopology topology) throws CredentialsException {
-        return connection.connection().lab(console, topology);
+        return connection.connection().findLocalCluster(console, topology).map(LabAccess::stateOf);
     }
 
     /**

@@ -1,13 +1,13 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.lab.DeclaredStreams;
+import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.lab.LabChange;
 import io.stretchc.application.lab.LabKeys;
 import io.stretchc.application.lab.LabView;
 import io.stretchc.application.lab.Readiness;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.Labs;
 import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.binary.BinaryException;
@@ -92,7 +92,7 @@ final class LabUpCommand extends Command {
                 s -> Objects.requireNonNull(binaries.get(version(s, wanted, topology))),
                 compiler::compile,
                 LabKeys.fresh());
-        Lab.Opened opened = Lab.make(Labs.of(console.environment()).home(), plan, console.environment());
+        Lab.Opened opened = Lab.make(LabCatalog.of(console.environment()).home(), plan, console.environment());
         try (Lab made = opened.lab()) {
             opened.notes().forEach(n -> console.say("lab " + lab + ": " + n));
             LabChange.settle(console, made, file.get(), oldest);

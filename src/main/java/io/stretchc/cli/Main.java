@@ -1,7 +1,7 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.lab.LabDirectory;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Engines;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Terminal;
 import java.io.InputStream;
@@ -44,7 +44,7 @@ public final class Main implements Runnable {
         System.setProperty("org.bouncycastle.native.cpu_variant", "java");
         // no option has such a value, and loading these classes takes time
         System.setProperty("picocli.converters.excludes", "java[.](sql|time).+");
-        Engines engines = Engines.ahead(args);
+
         var results = new ResultStream(new java.io.FileOutputStream(java.io.FileDescriptor.out));
         var out = new PrintWriter(new OutputStreamWriter(results, StandardCharsets.UTF_8));
         var err = new PrintWriter(
@@ -55,7 +55,14 @@ public final class Main implements Runnable {
         // buffered, since Java 17 asks a FileInputStream for its position, which a pipe does not have
         var in = new java.io.BufferedInputStream(new java.io.FileInputStream(java.io.FileDescriptor.in));
         var console = new Console(
-                out, err, in, new TreeMap<>(System.getenv()), colour, colour, engines, new SystemClock(true));
+                out,
+                err,
+                in,
+                new TreeMap<>(System.getenv()),
+                colour,
+                colour,
+                new LabDirectory(System.getenv()),
+                new SystemClock(true));
         int code = run(console.alive(), args);
         out.flush();
         if (results.failed()) {
@@ -75,7 +82,14 @@ public final class Main implements Runnable {
             Terminal terminal,
             String... args) {
         var console = new Console(
-                out, err, in, new TreeMap<>(environment), terminal, terminal, Engines.lazy(), new SystemClock());
+                out,
+                err,
+                in,
+                new TreeMap<>(environment),
+                terminal,
+                terminal,
+                new LabDirectory(environment),
+                new SystemClock());
         return run(console, args);
     }
 

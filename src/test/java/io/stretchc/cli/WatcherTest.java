@@ -3,7 +3,7 @@ package io.stretchc.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Engines;
+import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -25,7 +25,7 @@ final class WatcherTest {
                 new TreeMap<>(),
                 new Terminal(terminal, terminal, 80),
                 Terminal.NONE,
-                Engines.lazy(),
+                LocalClusters.NONE,
                 new SystemClock());
         var left = new ArrayDeque<>(List.of(blocks));
         new Watcher(console, terminal, interval -> {

@@ -3,7 +3,6 @@ package io.stretchc.application.apply;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Labs;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.binary.BinaryException;
@@ -18,7 +17,6 @@ import io.stretchc.driver.CommandDriver;
 import io.stretchc.driver.ManualDriver;
 import io.stretchc.driver.ProcessDriver;
 import io.stretchc.driver.process.LocalServerException;
-import io.stretchc.lab.driver.LabDriver;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
@@ -79,7 +77,7 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
     /** Refuses to give servers configurations that are older than the topology. */
     void current(String file) throws ApplyFailure {
         if (!plan.scenario().changesTopology()
-                || topology.lab().isPresent()
+                || topology.localCluster().isPresent()
                 || plan.steps().stream().anyMatch(s -> progress.done(s.id()))) {
             return; // a lab compiles its own, and a plan goes on with what it began with
         }
@@ -118,14 +116,8 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
         Map<ServerName, String> former =
                 leaving.stream().collect(Collectors.toMap(Scenario.Former::server, Scenario.Former::configuration));
         try {
-            if (topology.lab().isPresent()) {
-                return new LabDriver(
-                        Labs.of(console.environment()).home(),
-                        topology.lab().get().name(),
-                        cluster.name(),
-                        console.environment(),
-                        copies,
-                        binaries);
+            if (topology.localCluster().isPresent()) {
+                return topology.localCluster().get().createDriver(cluster.name(), copies, binaries);
             }
             Lifecycle lifecycle = topology.topology().source().lifecycle();
             return switch (lifecycle.kind()) {

@@ -4,7 +4,6 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.status.ShownWord;
-import io.stretchc.lab.process.LabState;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.recovery.plan.Plan;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +73,7 @@ final class PlanTopology {
     /** Adds the derived standby servers of the plan, and gives them configurations; a lab compiles its own. */
     private LiveTopology withStandbys(LiveTopology read) throws ApplyFailure {
         LiveTopology complete = read.withStandbys(PlannedStandbys.of(plan, read.topology()));
-        if (complete.lab().isEmpty() && !options.dryRun()) {
+        if (complete.localCluster().isEmpty() && !options.dryRun()) {
             PlannedStandbys.writeConfigurations(complete.topology().backbone(), Path.of(options.out()), console);
         }
         return complete;
@@ -154,8 +152,7 @@ final class PlanTopology {
             return List.of();
         }
         var all = new ArrayList<>(PlanFile.topologies(plan, options.file()));
-        Optional<LabState> lab = options.connection().anyLab(console);
-        lab.ifPresent(l -> all.add(l.topology()));
+        options.connection().findDefaultLocalCluster(console).ifPresent(lab -> all.add(lab.topologyFile()));
         return all.stream().filter(Files::isRegularFile).distinct().toList();
     }
 }

@@ -139,7 +139,7 @@ public record ImportRun(Console console) {
             }
         }
         String name = output.equals("-") ? "topology" : output;
-        CheckedTopology checked = CheckedTopology.of(console.engines()::schema, name, made.text(), null);
+        CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, name, made.text(), null);
         var loaded = new TopologyLoader.Loaded(new SourceText(name, made.text(), List.of()), checked);
         ResolvedTopology topology = checked.topology();
         if (checked.failed() || topology == null) {

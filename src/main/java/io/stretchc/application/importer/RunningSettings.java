@@ -5,6 +5,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.ExpectedDigests;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.Resources;
 import io.stretchc.change.diff.ConfComparison;
 import io.stretchc.change.diff.ServerChange;
@@ -19,7 +20,6 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.importer.ServerConf;
-import io.stretchc.lab.process.LabState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import java.util.ArrayList;
@@ -96,8 +96,8 @@ public final class RunningSettings {
     private static Map<ServerName, List<String>> differences(
             LiveTopology topology, Predicate<ServerModel> servers, List<ServerConf> running, Console console)
             throws ConfException {
-        if (topology.lab().isPresent() && running.stream().allMatch(ServerConf::reported)) {
-            return inLab(topology.lab().get(), running, console);
+        if (topology.localCluster().isPresent() && running.stream().allMatch(ServerConf::reported)) {
+            return inLab(topology.localCluster().get(), running, console);
         }
         var comparison = new ConfComparison(
                 new ConfigCompiler(Resources.templates()), Resources.reloads(), console.environment()::get);
@@ -116,7 +116,7 @@ public final class RunningSettings {
      * Compares with the configurations of the lab: the compiled ones with addresses of this machine. A stand-in has the
      * name of the server that it replaces, so the configuration with fewer differences counts.
      */
-    private static Map<ServerName, List<String>> inLab(LabState lab, List<ServerConf> running, Console console)
+    private static Map<ServerName, List<String>> inLab(LocalCluster lab, List<ServerConf> running, Console console)
             throws ConfException {
         var differences = new HashMap<ServerName, List<String>>();
         for (LocalServer server : lab.servers()) {

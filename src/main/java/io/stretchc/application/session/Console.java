@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param in the stream that {@code -} stands for
  * @param terminal which of the two output streams is a terminal
  * @param colour which of the two may use colours
- * @param engines the parts that take long to start
+ * @param localClusters the labs of this machine
  * @param clock the time that the command goes by
  * @param waiting the line that says what the command waits for
  */
@@ -34,7 +34,7 @@ public record Console(
         Map<String, String> environment,
         Terminal terminal,
         Terminal colour,
-        Engines engines,
+        LocalClusters localClusters,
         Clock clock,
         Waiting waiting)
         implements ProgressListener {
@@ -45,9 +45,9 @@ public record Console(
             Map<String, String> environment,
             Terminal terminal,
             Terminal colour,
-            Engines engines,
+            LocalClusters localClusters,
             Clock clock) {
-        this(out, err, in, environment, terminal, colour, engines, clock, new Waiting(out, err, terminal, clock));
+        this(out, err, in, environment, terminal, colour, localClusters, clock, new Waiting(out, err, terminal, clock));
     }
 
     /** Keeps the line up to date that says what the command waits for. */
@@ -152,10 +152,10 @@ public record Console(
 
     /** The same with other streams, which are no terminals. */
     public Console to(PrintWriter results, PrintWriter messages) {
-        return new Console(results, messages, in, environment, Terminal.NONE, colour, engines, clock);
+        return new Console(results, messages, in, environment, Terminal.NONE, colour, localClusters, clock);
     }
 
     public Console uncoloured() {
-        return new Console(out, err, in, environment, terminal, Terminal.NONE, engines, clock, waiting);
+        return new Console(out, err, in, environment, terminal, Terminal.NONE, localClusters, clock, waiting);
     }
 }

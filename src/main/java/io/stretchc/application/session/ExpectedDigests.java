@@ -8,7 +8,6 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.importer.PodDigests;
-import io.stretchc.lab.process.LabState;
 import io.stretchc.language.topology.ServerName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +26,7 @@ public final class ExpectedDigests {
     /** Those of some servers. Those of a lab are the compiled ones, adapted to this machine. */
     public static SortedMap<String, String> of(
             LiveTopology topology, ClusterSnapshot seen, Console console, Predicate<ServerModel> servers) {
-        return topology.lab()
+        return topology.localCluster()
                 .map(ExpectedDigests::ofLab)
                 .orElseGet(() -> compiled(topology.topology().backbone(), seen, console, servers));
     }
@@ -59,17 +58,17 @@ public final class ExpectedDigests {
         return seen.server(server.name()).map(s -> s.now().configDigest());
     }
 
-    private static SortedMap<String, String> ofLab(LabState lab) {
+    private static SortedMap<String, String> ofLab(LocalCluster lab) {
         var digests = new TreeMap<String, String>();
         for (LocalServer server : lab.servers()) {
-            if (server.cluster().equals(lab.backbone().name())) {
+            if (server.cluster().equals(lab.backboneName())) {
                 try {
                     Path accounts = server.configuration()
                             .resolveSibling("../accounts.conf")
                             .normalize();
                     ConfigDigest.of(
-                                    lab.filled(Files.readString(server.configuration())),
-                                    lab.filled(Files.readString(accounts)))
+                                    lab.substitutePassword(Files.readString(server.configuration())),
+                                    lab.substitutePassword(Files.readString(accounts)))
                             .ifPresent(d -> digests.put(server.role().directory() + "/" + server.name() + ".conf", d));
                 } catch (IOException e) {
                     // left unknown, and reported as unknown

@@ -67,7 +67,8 @@ public final class LiveSource implements AutoCloseable {
         if (logins.system().credentials() instanceof Credentials.UserJwt jwt) {
             jwt.ending(console.clock().now()).ifPresent(console::say);
         }
-        var search = new PartitionSearch(topology, connection.lab(console, topology), logins, console.clock());
+        var search =
+                new PartitionSearch(topology, connection.findLocalCluster(console, topology), logins, console.clock());
         Greetings others = search.probeOthers(); // the wait for a dead site passes while the cluster is observed
         LiveCluster cluster = LiveCluster.connect(console.clock(), logins);
         session = new Session(cluster, search);

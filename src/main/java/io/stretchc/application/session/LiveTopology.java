@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import io.stretchc.application.lab.LabAccess;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -30,14 +31,14 @@ import org.jspecify.annotations.Nullable;
  * @param declared the release that the file declares, which a lab need not run; null if it declares none
  * @param hash the hash of the content of the file
  * @param findings what {@code validate} finds in it
- * @param lab the lab that runs it; empty when it is not a lab of this machine
+ * @param localCluster the lab that runs it; empty when it is not a lab of this machine
  */
 public record LiveTopology(
         ResolvedTopology topology,
         @Nullable ServerVersion declared,
         String hash,
         List<Diagnostic> findings,
-        Optional<LabState> lab) {
+        Optional<LocalCluster> localCluster) {
     /** Reads a topology for its declared release; one with errors ends the command, as in all of these methods. */
     public static LiveTopology load(String file, Console console) {
         return loadFor(null, file, console);
@@ -58,7 +59,7 @@ public record LiveTopology(
     /** Reads a topology to compare a live cluster with it. In a lab the topology has the release that the lab runs. */
     public static LiveTopology load(String file, Console console, Connection connection) throws CredentialsException {
         LiveTopology read = load(file, console);
-        Optional<LabState> lab = connection.lab(console, read.topology);
+        Optional<LocalCluster> lab = connection.findLocalCluster(console, read.topology);
         Optional<ServerVersion> oldest =
                 lab.flatMap(l -> l.servers().stream().map(LocalServer::version).min(Comparator.naturalOrder()));
         ServerVersion written = read.declared;
@@ -74,19 +75,21 @@ public record LiveTopology(
 
     /** The same topology with the names under which rebuilt sites run now. */
     public LiveTopology adopting(ClusterSnapshot seen) {
-        return new LiveTopology(ReplacementResolver.of(topology, seen).topology(), declared, hash, findings, lab);
+        return new LiveTopology(
+                ReplacementResolver.of(topology, seen).topology(), declared, hash, findings, localCluster);
     }
 
     /** Returns this topology with further standby servers. */
     public LiveTopology withStandbys(List<ServerModel> standbys) {
-        return new LiveTopology(topology.withStandbys(standbys), declared, hash, findings, lab);
+        return new LiveTopology(topology.withStandbys(standbys), declared, hash, findings, localCluster);
     }
 
     /** The same topology with these servers as a site of their own, if they are not one; it need not have them. */
     public LiveTopology with(@Nullable SiteName together) {
         return together == null
                 ? this
-                : new LiveTopology(FailureScope.withUndeclared(topology, together), declared, hash, findings, lab);
+                : new LiveTopology(
+                        FailureScope.withUndeclared(topology, together), declared, hash, findings, localCluster);
     }
 
     /**
@@ -129,5 +132,10 @@ public record LiveTopology(
     /** The census: which servers of the topology answer. */
     public Census census(ClusterSnapshot snapshot) {
         return Census.of(snapshot, Census.Roll.of(topology));
+    }
+
+    // REMOVE: localCluster()
+    public Optional<LabState> lab() {
+        return localCluster.map(LabAccess::stateOf);
     }
 }

@@ -1,7 +1,6 @@
 package io.stretchc.application.session;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.lab.process.LabState;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.Contexts;
 import io.stretchc.nats.Credentials;
@@ -15,170 +14,200 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the logins that options, the environment and a topology provide. */
+/**
+ * Finds the credentials for a cluster. For the system account, the first of these sources that applies is the base:
+ *
+ * <ol>
+ *   <li>a lab;
+ *   <li>the context that {@code --context} names;
+ *   <li>a system user of the topology whose secret is available (see {@link #findTopologyLogin});
+ *   <li>the selected context of the nats CLI;
+ *   <li>the addresses of the topology, without credentials.
+ * </ol>
+ *
+ * <p>Options, or else their environment variables, then override parts of the base; for a lab, only the addresses.
+ * Other accounts get their credentials from the lab or the topology, and from {@code --account-context}.
+ */
 record LoginSearch(
-        Connection given,
+        Connection connection,
         Map<String, String> environment,
         @Nullable ResolvedTopology topology) {
-    /** The environment variables that the nats CLI reads, by the option that wins over them. */
-    private static final Map<String, String> VARIABLES = Map.of(
-            "--server", "NATS_URL",
-            "--context", "NATS_CONTEXT",
-            "--user", "NATS_USER",
-            "--password", "NATS_PASSWORD",
-            "--creds", "NATS_CREDS",
-            "--nkey", "NATS_NKEY",
-            "--tlscert", "NATS_CERT",
-            "--tlskey", "NATS_KEY",
-            "--tlsca", "NATS_CA");
+    private static final String DEFAULT_URL = "nats://127.0.0.1:4222";
 
-    /** The value of an option, or of its variable. */
-    private @Nullable String value(String option) {
-        String value = given.options().get(option);
-        value = value == null ? variable(VARIABLES.getOrDefault(option, "")) : value;
+    /** The options that say which cluster is meant, or as whom to connect. A password or a TLS key alone does not. */
+    private static final List<ConnectionOption> SELECTING_OPTIONS = List.of(
+            ConnectionOption.SERVER,
+            ConnectionOption.CONTEXT,
+            ConnectionOption.USER,
+            ConnectionOption.CREDS,
+            ConnectionOption.NKEY,
+            ConnectionOption.TLS_CERT,
+            ConnectionOption.TLS_CA,
+            ConnectionOption.TLS_NAME);
+
+    /** Returns whether options or variables describe the connection, which rules out picking a lab automatically. */
+    boolean isExplicit() {
+        return connection.tlsFirst() || SELECTING_OPTIONS.stream().anyMatch(option -> value(option) != null);
+    }
+
+    /** Finds the credentials for the local cluster if there is one, and otherwise for a remote cluster. */
+    Logins find(Optional<LocalCluster> localCluster) throws CredentialsException {
+        return localCluster.isPresent() ? findLocal(localCluster.get()) : findRemote();
+    }
+
+    private Logins findLocal(LocalCluster cluster) throws CredentialsException {
+        Logins base = cluster.logins(
+                topology == null ? List.of() : topology.backbone().access().served());
+        Login system = overrideUrls(base.system());
+        var accounts = new TreeMap<String, Login>();
+        base.accounts().forEach((account, login) -> accounts.put(account, login.at(system.urls())));
+        accounts.putAll(loadAccountContexts());
+        return new Logins(system, accounts, base.origin());
+    }
+
+    private Logins findRemote() throws CredentialsException {
+        var remedies = new TreeMap<String, String>();
+        TopologyLogins users = topology == null ? null : new TopologyLogins(topology.backbone(), environment, remedies);
+        Optional<Login> topologyLogin = users == null ? Optional.empty() : findTopologyLogin(users);
+        Logins base = chooseBase(topologyLogin);
+        Login system = applyOverrides(base.system());
+        if (topologyLogin.isEmpty() && !isExplicit() && system.credentials() instanceof Credentials.None) {
+            throw noCredentials(remedies);
+        }
+        var accounts = new TreeMap<String, Login>();
+        if (users != null) {
+            accounts.putAll(users.findAccountLogins(system));
+        }
+        accounts.putAll(loadAccountContexts());
+        remedies.keySet().removeAll(accounts.keySet());
+        return new Logins(system, accounts, remedies, base.origin());
+    }
+
+    private CredentialsException noCredentials(Map<String, String> remedies) {
+        String remedy = topology == null
+                ? null
+                : remedies.get(topology.backbone().access().system().orElse(""));
+        return new CredentialsException(
+                "There is no login to the cluster: no lab of this topology is running, and no context of the nats"
+                        + " CLI is selected. "
+                        + (remedy == null ? "" : "For the topology's own users, " + remedy + ". ")
+                        + "You can also give --lab, --context, or --server with --user, --creds or --nkey.");
+    }
+
+    private Map<String, Login> loadAccountContexts() throws CredentialsException {
+        var logins = new TreeMap<String, Login>();
+        for (Map.Entry<String, String> accountContext :
+                connection.accountContexts().entrySet()) {
+            logins.put(accountContext.getKey(), new Contexts(environment).load(accountContext.getValue()));
+        }
+        return logins;
+    }
+
+    /**
+     * Finds the credentials of a system user of the topology. A user without a context says nothing about TLS files, so
+     * the selected context of the nats CLI takes precedence over it.
+     */
+    private Optional<Login> findTopologyLogin(TopologyLogins users) throws CredentialsException {
+        Optional<Login> login = users.findSystemUserWithContext();
+        if (login.isEmpty()
+                && (isExplicit() || new Contexts(environment).selected().isEmpty())) {
+            return users.findSystemUserWithoutContext();
+        }
+        return login;
+    }
+
+    private Logins chooseBase(Optional<Login> topologyLogin) throws CredentialsException {
+        var contexts = new Contexts(environment);
+        String context = value(ConnectionOption.CONTEXT);
+        if (context == null && topologyLogin.isPresent()) {
+            return systemOnly(topologyLogin.get(), "the topology's system user");
+        }
+        if (context == null && (topology == null || !isExplicit())) {
+            context = contexts.selected().orElse(null);
+        }
+        if (context != null) {
+            return systemOnly(contexts.load(context, readPassword()), "the context " + Messages.of(context));
+        }
+        List<String> urls =
+                topology == null ? List.of(DEFAULT_URL) : topology.backbone().urls();
+        return systemOnly(new Login(urls, (String) null, null), "the options or the environment");
+    }
+
+    private static Logins systemOnly(Login system, String origin) {
+        return new Logins(system, new TreeMap<>(), origin);
+    }
+
+    private Login overrideUrls(Login login) {
+        String urls = value(ConnectionOption.SERVER);
+        return urls == null ? login : login.at(Login.addresses(urls));
+    }
+
+    private Login applyOverrides(Login base) throws CredentialsException {
+        Login login = overrideUrls(base);
+        Credentials credentials = readCredentials(login);
+        if (!(credentials instanceof Credentials.None)) {
+            login = login.with(credentials);
+        }
+        TlsFiles tls = login.tls();
+        return login.with(new TlsFiles(
+                valueOr(ConnectionOption.TLS_CA, tls.ca()),
+                valueOr(ConnectionOption.TLS_CERT, tls.cert()),
+                valueOr(ConnectionOption.TLS_KEY, tls.key()),
+                valueOr(ConnectionOption.TLS_NAME, tls.name()),
+                connection.tlsFirst() || tls.first()));
+    }
+
+    /**
+     * Reads the credentials that options and variables provide. As with the nats CLI, a user without a password is a
+     * token, and {@code NATS_JWT} and {@code NATS_TOKEN} apply only if the base has no credentials.
+     */
+    private Credentials readCredentials(Login base) throws CredentialsException {
+        String user = value(ConnectionOption.USER);
+        if (user != null) {
+            String password = readPassword();
+            return password == null ? new Credentials.Token(user) : new Credentials.UserPassword(user, password);
+        }
+        boolean isAnonymous = base.credentials() instanceof Credentials.None;
+        return new Contexts(environment)
+                .credentials(Map.of(
+                        "creds", Objects.requireNonNullElse(value(ConnectionOption.CREDS), ""),
+                        "nkey", Objects.requireNonNullElse(value(ConnectionOption.NKEY), ""),
+                        "user_jwt", isAnonymous ? variable("NATS_JWT") : "",
+                        "user_seed", variable("NATS_SEED"),
+                        "token", isAnonymous ? variable("NATS_TOKEN") : ""));
+    }
+
+    private @Nullable String readPassword() throws CredentialsException {
+        String file = value(ConnectionOption.PASSWORD_FILE);
+        if (file != null) {
+            return KeyFiles.password(file);
+        }
+        String variableName = value(ConnectionOption.PASSWORD_ENV);
+        if (variableName == null) {
+            return value(ConnectionOption.PASSWORD);
+        }
+        if (variable(variableName).isEmpty()) {
+            throw new CredentialsException("The environment variable " + Messages.of(variableName)
+                    + ", which --password-env names, is not set.");
+        }
+        return variable(variableName);
+    }
+
+    /** Returns the value of an option, or else of its environment variable; null if that value is empty. */
+    private @Nullable String value(ConnectionOption option) {
+        String fromEnvironment = option.variable().map(this::variable).orElse("");
+        String value = connection.options().getOrDefault(option, fromEnvironment);
         return value.isEmpty() ? null : value;
     }
 
-    private @Nullable String value(String option, @Nullable String otherwise) {
+    private @Nullable String valueOr(ConnectionOption option, @Nullable String fallback) {
         String value = value(option);
-        return value == null ? otherwise : value;
+        return value == null ? fallback : value;
     }
 
     private String variable(String name) {
         return environment.getOrDefault(name, "");
-    }
-
-    /** Returns whether a login was asked for, rather than any that fits the topology. */
-    boolean asked() {
-        return given.tlsFirst()
-                || Stream.of("--server --context --user --creds --nkey --tlscert --tlsca --tls-name".split(" ", -1))
-                        .anyMatch(o -> value(o) != null);
-    }
-
-    /** The logins to a lab, if there is one, or else to another cluster. */
-    Logins find(Optional<LabState> lab) throws CredentialsException {
-        var wanting = new TreeMap<String, String>();
-        TopologyLogins users = topology == null ? null : new TopologyLogins(topology.backbone(), environment, wanting);
-        Optional<Logins> own = lab.isPresent()
-                ? Optional.of(Labs.logins(lab.get(), cluster(lab.get().backbone())))
-                : ownSystemLogin(users);
-        Logins base = lab.isPresent() ? own.orElseThrow() : base(own);
-        Login system = lab.isPresent() ? placed(base.system()) : changed(base.system());
-        if (own.isEmpty() && !asked() && system.credentials() instanceof Credentials.None) {
-            String missing = topology == null
-                    ? null
-                    : wanting.get(topology.backbone().access().system().orElse(""));
-            throw new CredentialsException(
-                    "There is no login to the cluster: no lab of this topology is running, and no context of the nats"
-                            + " CLI is selected. "
-                            + (missing == null ? "" : "For the topology's own users, " + missing + ". ")
-                            + "You can also give --lab, --context, or --server with --user, --creds or --nkey.");
-        }
-        var accounts = new TreeMap<String, Login>();
-        if (lab.isPresent()) {
-            base.accounts().forEach((name, login) -> accounts.put(name, login.at(system.urls())));
-        } else if (users != null) {
-            accounts.putAll(users.accounts(system));
-        }
-        for (Map.Entry<String, String> e : given.accountContexts().entrySet()) {
-            accounts.put(e.getKey(), new Contexts(environment).load(e.getValue()));
-        }
-        wanting.keySet().removeAll(accounts.keySet());
-        return new Logins(system, accounts, wanting, base.origin());
-    }
-
-    /**
-     * The login of a system user of the topology. A user without a context says nothing about TLS files, so the selected
-     * context of the nats CLI takes precedence over it.
-     */
-    private Optional<Logins> ownSystemLogin(@Nullable TopologyLogins users) throws CredentialsException {
-        if (users == null) {
-            return Optional.empty();
-        }
-        Optional<Login> login = users.systemContext();
-        if (login.isEmpty() && (asked() || new Contexts(environment).selected().isEmpty())) {
-            login = users.systemUser();
-        }
-        return login.map(system -> new Logins(system, new TreeMap<>(), "the topology's system user"));
-    }
-
-    /** The cluster of a lab, also with the accounts that the topology is about to give it. */
-    private LabState.Cluster cluster(LabState.Cluster lab) {
-        var accounts = new TreeSet<>(lab.accounts());
-        if (topology != null) {
-            accounts.addAll(topology.backbone().access().served());
-        }
-        return new LabState.Cluster(lab.name(), lab.user(), lab.system(), List.copyOf(accounts));
-    }
-
-    /** The login that the options then change: a context, or one to the servers of the topology. */
-    private Logins base(Optional<Logins> own) throws CredentialsException {
-        var contexts = new Contexts(environment);
-        String named = value("--context");
-        if (named == null && own.isPresent()) {
-            return own.get();
-        }
-        if (named == null && (topology == null || !asked())) {
-            named = contexts.selected().orElse(null);
-        }
-        if (named != null) {
-            return new Logins(contexts.load(named, secret()), new TreeMap<>(), "the context " + Messages.of(named));
-        }
-        List<String> urls = topology == null
-                ? List.of("nats://127.0.0.1:4222")
-                : topology.backbone().urls();
-        return new Logins(new Login(urls, (String) null, null), new TreeMap<>(), "the options or the environment");
-    }
-
-    /** The same login at the servers that were asked for. */
-    private Login placed(Login login) {
-        String urls = value("--server");
-        return urls == null ? login : login.at(Login.addresses(urls));
-    }
-
-    private Login changed(Login base) throws CredentialsException {
-        Login login = placed(base);
-        Credentials credentials = credentials(login.credentials() instanceof Credentials.None);
-        TlsFiles tls = login.tls();
-        return (credentials instanceof Credentials.None ? login : login.with(credentials))
-                .with(new TlsFiles(
-                        value("--tlsca", tls.ca()),
-                        value("--tlscert", tls.cert()),
-                        value("--tlskey", tls.key()),
-                        value("--tls-name", tls.name()),
-                        given.tlsFirst() || tls.first()));
-    }
-
-    /** What was given; as with the CLI, a JWT and a token in variables are only for a login that has nothing else. */
-    private Credentials credentials(boolean open) throws CredentialsException {
-        String name = value("--user");
-        if (name != null) {
-            String secret = secret();
-            return secret == null ? new Credentials.Token(name) : new Credentials.UserPassword(name, secret);
-        }
-        return new Contexts(environment)
-                .credentials(Map.of(
-                        "creds", Objects.requireNonNullElse(value("--creds"), ""),
-                        "nkey", Objects.requireNonNullElse(value("--nkey"), ""),
-                        "user_jwt", open ? variable("NATS_JWT") : "",
-                        "user_seed", variable("NATS_SEED"),
-                        "token", open ? variable("NATS_TOKEN") : ""));
-    }
-
-    private @Nullable String secret() throws CredentialsException {
-        String file = value("--password-file");
-        String variable = value("--password-env");
-        if (file != null) {
-            return KeyFiles.password(file);
-        }
-        if (variable != null && variable(variable).isEmpty()) {
-            throw new CredentialsException(
-                    "The environment variable " + Messages.of(variable) + ", which --password-env names, is not set.");
-        }
-        return variable != null ? variable(variable) : value("--password");
     }
 }

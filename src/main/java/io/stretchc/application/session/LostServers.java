@@ -103,8 +103,8 @@ public final class LostServers {
     /** The addresses of the servers: in a lab, those of the lab. */
     private static List<Place> places(LiveTopology topology) {
         var places = new ArrayList<Place>();
-        if (topology.lab().isPresent()) {
-            for (LocalServer server : topology.lab().get().servers()) {
+        if (topology.localCluster().isPresent()) {
+            for (LocalServer server : topology.localCluster().get().servers()) {
                 if (server.role() != Role.STAND_IN && server.site() != null) {
                     places.add(new Place(server.url(), server.name(), server.site()));
                 }

@@ -9,7 +9,6 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
-import io.stretchc.lab.process.LabState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.nats.Greeting;
@@ -37,7 +36,7 @@ final class PartitionSearch {
     /** The client addresses of all servers and standby servers; in a lab, those of the lab. */
     private final List<String> declaredUrls;
 
-    PartitionSearch(ResolvedTopology topology, Optional<LabState> lab, Logins logins, Clock clock) {
+    PartitionSearch(ResolvedTopology topology, Optional<LocalCluster> lab, Logins logins, Clock clock) {
         this.topology = topology;
         this.logins = logins;
         this.clock = clock;

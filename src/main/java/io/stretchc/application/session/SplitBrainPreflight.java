@@ -15,7 +15,7 @@ public final class SplitBrainPreflight {
 
     /** Begins to probe all addresses, so that the wait for a dead site passes while the cluster is observed. */
     public SplitBrainPreflight(LiveTopology topology, Logins logins, Clock clock) {
-        search = new PartitionSearch(topology.topology(), topology.lab(), logins, clock);
+        search = new PartitionSearch(topology.topology(), topology.localCluster(), logins, clock);
         given = search.probeGiven();
         others = search.probeOthers();
     }

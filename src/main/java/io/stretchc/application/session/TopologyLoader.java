@@ -39,16 +39,11 @@ public final class TopologyLoader {
      * @param version to assume instead of the declared one
      */
     public static Loaded load(Console console, String file, @Nullable ServerVersion version) {
-        Loaded ahead = version == null ? console.engines().ahead(file) : null;
-        return ahead == null ? load(console.engines(), SourceText.read(file, console.in()), version) : ahead;
-    }
-
-    static Loaded load(Engines engines, SourceText source, @Nullable ServerVersion version) {
+        SourceText source = SourceText.read(file, console.in());
         String text = source.text();
-        return new Loaded(
-                source,
-                text == null
-                        ? CheckedTopology.unread(source.diagnostics())
-                        : CheckedTopology.of(engines::schema, source.name(), text, version));
+        if (text == null) {
+            return new Loaded(source, CheckedTopology.unread(source.diagnostics()));
+        }
+        return new Loaded(source, CheckedTopology.of(Resources::topologySchema, source.name(), text, version));
     }
 }

@@ -34,19 +34,19 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
     private static final ContextSpec NO_CONTEXT = new ContextSpec("topology", null, null, null, null, null, null);
 
     /** The login of a system user that declares a context. */
-    Optional<Login> systemContext() throws CredentialsException {
+    Optional<Login> findSystemUserWithContext() throws CredentialsException {
         AccountSpec system = systemAccount();
         return system == null ? Optional.empty() : firstAvailable(system, usersWithContext(system));
     }
 
     /** The login of a system user that declares no context. */
-    Optional<Login> systemUser() throws CredentialsException {
+    Optional<Login> findSystemUserWithoutContext() throws CredentialsException {
         AccountSpec system = systemAccount();
         return system == null ? Optional.empty() : firstAvailable(system, usersWithoutContext(system));
     }
 
     /** The logins of the other accounts, at the servers of the system login. */
-    SortedMap<String, Login> accounts(Login system) throws CredentialsException {
+    SortedMap<String, Login> findAccountLogins(Login system) throws CredentialsException {
         var logins = new TreeMap<String, Login>();
         for (AccountSpec account : cluster.access().accounts()) {
             if (!account.system()) {

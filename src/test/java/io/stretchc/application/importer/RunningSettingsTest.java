@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Engines;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cluster.status.Configurations;
 import io.stretchc.cluster.status.World;
@@ -67,7 +67,7 @@ class RunningSettingsTest {
                 new TreeMap<>(),
                 Terminal.NONE,
                 Terminal.NONE,
-                Engines.lazy(),
+                LocalClusters.NONE,
                 new SimulatedCluster(LostSite.world("2.10.27")));
         var topology = new LiveTopology(TOPOLOGY, null, "", List.of(), Optional.empty());
         Configurations known = RunningSettings.of(topology, world.look(), List.of(), console);

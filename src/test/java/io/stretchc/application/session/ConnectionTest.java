@@ -55,7 +55,7 @@ final class ConnectionTest {
                 environment,
                 Terminal.NONE,
                 Terminal.NONE,
-                Engines.lazy(),
+                LocalClusters.NONE,
                 NO_CLOCK);
         return Connection.NONE.logins(console, null).system();
     }
@@ -165,9 +165,9 @@ final class ConnectionTest {
     /** A password in an address is never repeated in a command that is printed. */
     @Test
     void theOptionsAsTypedHaveNoPassword() {
-        var options = new LinkedHashMap<String, String>();
-        options.put("--server", "admin:hunter2@h1,nats://admin:hunter2@h2");
-        options.put("--tls-name", "n1");
+        var options = new LinkedHashMap<ConnectionOption, String>();
+        options.put(ConnectionOption.SERVER, "admin:hunter2@h1,nats://admin:hunter2@h2");
+        options.put(ConnectionOption.TLS_NAME, "n1");
 
         assertThat(new Connection(options, false, Map.of()).typed()).isEqualTo(" --server h1,nats://h2 --tls-name n1");
     }

@@ -45,7 +45,7 @@ class WaitingTest {
 
     private Console console(Terminal terminal, InputStream person) {
         var all = new PrintWriter(shown);
-        return new Console(all, all, person, Map.of(), terminal, Terminal.NONE, Engines.lazy(), clock);
+        return new Console(all, all, person, Map.of(), terminal, Terminal.NONE, LocalClusters.NONE, clock);
     }
 
     private void pass(Console console, int seconds) {

@@ -1,0 +1,109 @@
+package io.stretchc.application.lab;
+
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.LocalCluster;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.Binaries;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.driver.process.Processes;
+import io.stretchc.lab.driver.LabDriver;
+import io.stretchc.lab.process.LabHome;
+import io.stretchc.lab.process.LabState;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.nats.Login;
+import io.stretchc.nats.Logins;
+import io.stretchc.recovery.run.Driver;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Presents a lab to the core as a {@link LocalCluster}. */
+public final class LabAccess implements LocalCluster {
+    private final LabHome home;
+    private final LabState lab;
+    private final Map<String, String> environment;
+
+    LabAccess(LabHome home, LabState lab, Map<String, String> environment) {
+        this.home = home;
+        this.lab = lab;
+        this.environment = environment;
+    }
+
+    /** Returns the stored state of a cluster that {@link LabDirectory} found. */
+    public static LabState stateOf(LocalCluster cluster) {
+        return ((LabAccess) cluster).lab;
+    }
+
+    /** Returns the credentials for a cluster of a lab, with the addresses of its servers and running standbys. */
+    public static Logins loginsTo(LabState lab, LabState.Cluster cluster) {
+        Set<LocalServer> running = Processes.of(lab.servers()).keySet();
+        List<String> urls = lab.servers().stream()
+                .filter(server -> server.cluster().equals(cluster.name()))
+                .filter(server -> server.role() == Role.SERVER || running.contains(server))
+                .map(LocalServer::url)
+                .toList();
+        var accounts = new TreeMap<String, Login>();
+        for (String account : cluster.accounts()) {
+            accounts.put(account, new Login(urls, cluster.userIn(account), lab.password()));
+        }
+        var system = new Login(urls, cluster.userIn(cluster.system()), lab.password());
+        return new Logins(system, accounts, "the lab " + Messages.of(lab.name()));
+    }
+
+    @Override
+    public String backboneName() {
+        return lab.backbone().name();
+    }
+
+    @Override
+    public List<LocalServer> servers() {
+        return lab.servers();
+    }
+
+    @Override
+    public Path topologyFile() {
+        return lab.topology();
+    }
+
+    @Override
+    public Optional<Path> findAppliedTopology() {
+        return Optional.of(home.topology(lab.name())).filter(Files::isRegularFile);
+    }
+
+    @Override
+    public Logins logins(Collection<String> plannedAccounts) {
+        LabState.Cluster backbone = lab.backbone();
+        var accounts = new TreeSet<>(backbone.accounts());
+        accounts.addAll(plannedAccounts);
+        return loginsTo(
+                lab, new LabState.Cluster(backbone.name(), backbone.user(), backbone.system(), List.copyOf(accounts)));
+    }
+
+    @Override
+    public String substitutePassword(String configuration) {
+        return lab.filled(configuration);
+    }
+
+    @Override
+    public Driver createDriver(String clusterName, Path copiesDirectory, Binaries binaries) {
+        return new LabDriver(home, lab.name(), clusterName, environment, copiesDirectory, binaries);
+    }
+
+    @Override
+    public void beginChange(Console console, LiveTopology topology, Path file) throws LocalServerException {
+        new LabChange(console, lab).begin(topology, file);
+    }
+
+    @Override
+    public void completeChange(Console console, LiveTopology topology, Path file) throws LocalServerException {
+        new LabChange(console, lab).end(topology, file);
+    }
+}

@@ -1,0 +1,53 @@
+package io.stretchc.application.session;
+
+import io.stretchc.driver.Binaries;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.nats.Logins;
+import io.stretchc.recovery.run.Driver;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A cluster that stretchc itself runs on this machine: a lab. It has its own addresses, credentials and configuration
+ * files, so commands use these instead of the ones that the topology declares.
+ */
+public interface LocalCluster {
+    /** The name of the NATS cluster that the topology describes, as opposed to its leaf clusters. */
+    String backboneName();
+
+    /** The servers and standby servers of the backbone and of all leaf clusters, whether or not they are running. */
+    List<LocalServer> servers();
+
+    /** The topology file from which the cluster was created. It may have been edited since. */
+    Path topologyFile();
+
+    /** Finds the saved copy of the topology that the servers currently run. */
+    Optional<Path> findAppliedTopology();
+
+    /**
+     * Returns the credentials for the system account and all other accounts of the backbone.
+     *
+     * @param plannedAccounts further accounts, which a pending topology change will create
+     */
+    Logins logins(Collection<String> plannedAccounts);
+
+    /** Returns the text of a configuration file as the servers see it, with the password variable substituted. */
+    String substitutePassword(String configuration);
+
+    /**
+     * Creates the driver that starts and stops the servers.
+     *
+     * @param clusterName the cluster whose servers the plan names
+     * @param copiesDirectory where the driver puts copies of stores
+     */
+    Driver createDriver(String clusterName, Path copiesDirectory, Binaries binaries);
+
+    /** Deploys the configurations of a new topology. Running servers keep their settings until they reload or restart. */
+    void beginChange(Console console, LiveTopology topology, Path file) throws LocalServerException;
+
+    /** Records that all servers now run this topology; see {@link #findAppliedTopology}. */
+    void completeChange(Console console, LiveTopology topology, Path file) throws LocalServerException;
+}
