@@ -23,24 +23,24 @@ import java.util.stream.Stream;
  *     its trusted keys
  */
 record AptSources(List<String> uris, List<String> suites, List<String> components, String signedBy) {
-    private static final Pattern LINE =
+    private static final Pattern ONE_LINE_ENTRY =
             Pattern.compile("(?m)^\\s*deb\\s+(?:\\[([^]\n]*)]\\s+)?([^\\s#]+)\\s+([^\\s#]+)[^\\S\n]*([^#\n]*)");
     private static final Pattern SIGNED_BY = Pattern.compile("(?:^|\\s)signed-by=(\\S+)", Pattern.CASE_INSENSITIVE);
 
     /** Reads {@code sources.list} and {@code sources.list.d} in apt's directory. Skips files that cannot be read. */
-    static List<AptSources> read(Path apt) {
-        var entries = new ArrayList<AptSources>(oneLine(text(apt.resolve("sources.list"))));
-        for (Path part : Directories.list(apt.resolve("sources.list.d"))) {
-            String name = part.toString();
+    static List<AptSources> read(Path aptDirectory) {
+        var entries = new ArrayList<AptSources>(parseOneLineFormat(readOrEmpty(aptDirectory.resolve("sources.list"))));
+        for (Path file : Directories.list(aptDirectory.resolve("sources.list.d"))) {
+            String name = file.toString();
             entries.addAll(
                     name.endsWith(".list")
-                            ? oneLine(text(part))
-                            : name.endsWith(".sources") ? deb822(text(part)) : List.of());
+                            ? parseOneLineFormat(readOrEmpty(file))
+                            : name.endsWith(".sources") ? parseDeb822(readOrEmpty(file)) : List.of());
         }
         return entries;
     }
 
-    private static String text(Path file) {
+    private static String readOrEmpty(Path file) {
         try {
             return Files.isRegularFile(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         } catch (IOException e) {
@@ -49,26 +49,28 @@ record AptSources(List<String> uris, List<String> suites, List<String> component
     }
 
     /** Reads {@code deb [signed-by=FILE] URI SUITE COMPONENT...}, one entry per line. */
-    static List<AptSources> oneLine(String text) {
-        return LINE.matcher(text)
+    static List<AptSources> parseOneLineFormat(String text) {
+        return ONE_LINE_ENTRY
+                .matcher(text)
                 .results()
-                .map(m -> {
-                    Matcher signed = SIGNED_BY.matcher(Objects.requireNonNullElse(m.group(1), ""));
+                .map(entry -> {
+                    Matcher signed = SIGNED_BY.matcher(Objects.requireNonNullElse(entry.group(1), ""));
                     String keys = signed.find() ? signed.group(1).replace(',', ' ') : "";
-                    return new AptSources(List.of(m.group(2)), List.of(m.group(3)), words(m.group(4)), keys);
+                    return new AptSources(
+                            List.of(entry.group(2)), List.of(entry.group(3)), splitWords(entry.group(4)), keys);
                 })
                 .toList();
     }
 
     /** Reads stanzas of {@code Field: value} lines, separated by empty lines. */
-    static List<AptSources> deb822(String text) {
+    static List<AptSources> parseDeb822(String text) {
         return Stream.of(text.replaceAll("(?m)^#.*\n", "").split("\n\\s*\n", -1))
-                .filter(s -> words(field(s, "Types")).contains("deb")
+                .filter(s -> splitWords(field(s, "Types")).contains("deb")
                         && !field(s, "Enabled").matches("(?i)no|false|off|0|without|disable"))
                 .map(s -> new AptSources(
-                        words(field(s, "URIs")),
-                        words(field(s, "Suites")),
-                        words(field(s, "Components")),
+                        splitWords(field(s, "URIs")),
+                        splitWords(field(s, "Suites")),
+                        splitWords(field(s, "Components")),
                         field(s, "Signed-By")))
                 .filter(e -> !e.uris.isEmpty())
                 .toList();
@@ -81,15 +83,15 @@ record AptSources(List<String> uris, List<String> suites, List<String> component
         return value.find() ? value.group(1).stripTrailing() : "";
     }
 
-    private static List<String> words(String text) {
+    private static List<String> splitWords(String text) {
         return Stream.of(text.strip().split("\\s+")).filter(w -> !w.isEmpty()).toList();
     }
 
     /** Returns the source that is most certainly Debian's archive. */
-    static Optional<AptSources> debian(List<AptSources> all) {
+    static Optional<AptSources> findDebianArchive(List<AptSources> all) {
         return all.stream()
-                .filter(e -> e.likeness() > 0)
-                .sorted(Comparator.comparingInt(AptSources::likeness).reversed())
+                .filter(e -> e.debianScore() > 0)
+                .sorted(Comparator.comparingInt(AptSources::debianScore).reversed())
                 .findFirst();
     }
 
@@ -97,11 +99,11 @@ record AptSources(List<String> uris, List<String> suites, List<String> component
      * Rates how certain it is that this source is Debian's own archive and not another vendor's; 0 when it is not.
      * The key ring is the best sign, then the path. The host name says nothing, since a mirror can have any.
      */
-    private int likeness() {
-        boolean packages = uris.stream().anyMatch(u -> !u.startsWith("cdrom:"))
+    private int debianScore() {
+        boolean hasMainPackages = uris.stream().anyMatch(u -> !u.startsWith("cdrom:"))
                 && components.contains("main")
                 && suites.stream().anyMatch(s -> !s.contains("-security") && !s.contains("/"));
-        if (!packages) {
+        if (!hasMainPackages) {
             return 0;
         }
         if (signedBy.contains("debian-archive")) {

@@ -30,7 +30,7 @@ final class BinaryCache {
      * Locks within this process. A file lock keeps other processes out, but between threads of one process it fails
      * instead of waiting.
      */
-    private static final ConcurrentMap<Path, ReentrantLock> THREADS = new ConcurrentHashMap<>();
+    private static final ConcurrentMap<Path, ReentrantLock> THREAD_LOCKS = new ConcurrentHashMap<>();
 
     private final Path binaries;
 
@@ -49,7 +49,7 @@ final class BinaryCache {
     }
 
     /** Returns the path of the binary of a release. */
-    Path place(ServerVersion version) {
+    Path pathOf(ServerVersion version) {
         return binaries.resolve(version.toString()).resolve("nats-server");
     }
 
@@ -58,7 +58,7 @@ final class BinaryCache {
         return Directories.list(binaries).stream()
                 .map(d -> Objects.requireNonNull(d.getFileName()).toString())
                 .flatMap(n -> ServerVersion.parse(n).filter(v -> v.toString().equals(n)).stream())
-                .filter(v -> Files.exists(place(v)))
+                .filter(v -> Files.exists(pathOf(v)))
                 .sorted(Comparator.reverseOrder())
                 .toList();
     }
@@ -69,21 +69,21 @@ final class BinaryCache {
     }
 
     /** Does the work under the lock of the release, and reports progress when it has to wait for the lock. */
-    <T> T alone(ServerVersion version, Consumer<String> progress, Work<T> work) throws BinaryException {
-        Path place = place(version);
-        ReentrantLock threads = THREADS.computeIfAbsent(place, p -> new ReentrantLock());
-        threads.lock();
+    <T> T withLock(ServerVersion version, Consumer<String> progress, Work<T> work) throws BinaryException {
+        Path binary = pathOf(version);
+        ReentrantLock threadLock = THREAD_LOCKS.computeIfAbsent(binary, p -> new ReentrantLock());
+        threadLock.lock();
         try {
-            Files.createDirectories(Objects.requireNonNull(place.getParent()));
+            Files.createDirectories(Objects.requireNonNull(binary.getParent()));
             try (FileChannel file = FileChannel.open(
-                    place.resolveSibling(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                    binary.resolveSibling(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 lock(file, version, progress);
                 return work.run();
             }
         } catch (IOException e) {
             throw unusable(e);
         } finally {
-            threads.unlock();
+            threadLock.unlock();
         }
     }
 
@@ -95,50 +95,50 @@ final class BinaryCache {
         }
     }
 
-    /** Moves a file into the cache if it is the wanted release. The caller must hold the lock ({@link #alone}). */
+    /** Moves a file into the cache if it is the wanted release. The caller must hold the lock ({@link #withLock}). */
     Path install(ServerVersion version, Path file, VersionProbe probe) throws BinarySourceException, IOException {
-        Path place = place(version);
-        Path temporary = Files.createTempFile(Objects.requireNonNull(place.getParent()), ".nats-server-", ".tmp");
+        Path binary = pathOf(version);
+        Path temporary = Files.createTempFile(Objects.requireNonNull(binary.getParent()), ".nats-server-", ".tmp");
         try {
             Files.copy(file, temporary, StandardCopyOption.REPLACE_EXISTING);
             if (Files.getFileStore(temporary).supportsFileAttributeView("posix")) {
                 Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
-            VersionProbe.Answer answer = probe.ask(temporary);
-            if (!version.equals(answer.version())) {
+            VersionProbe.Result probed = probe.probe(temporary);
+            if (!version.equals(probed.version())) {
                 throw new BinarySourceException(
-                        answer.version() == null
-                                ? "the file that it gave is not usable: " + answer.problem()
-                                : "the file that it gave is " + answer.version() + ", not " + version);
+                        probed.version() == null
+                                ? "the file that it gave is not usable: " + probed.problem()
+                                : "the file that it gave is " + probed.version() + ", not " + version);
             }
             String hash = FileHash.of(temporary);
-            Files.deleteIfExists(sum(place));
-            AtomicFile.replace(temporary, place);
-            Files.writeString(sum(place), hash + "\n");
-            return place;
+            Files.deleteIfExists(checksumFile(binary));
+            AtomicFile.replace(temporary, binary);
+            Files.writeString(checksumFile(binary), hash + "\n");
+            return binary;
         } finally {
             Files.deleteIfExists(temporary);
         }
     }
 
     /** Returns whether the binary of a release is as it was when it was fetched. */
-    boolean intact(ServerVersion version) {
-        Path place = place(version);
+    boolean isIntact(ServerVersion version) {
+        Path binary = pathOf(version);
         try {
-            return !Files.exists(sum(place))
-                    || Files.readString(sum(place)).strip().equals(FileHash.of(place));
+            return !Files.exists(checksumFile(binary))
+                    || Files.readString(checksumFile(binary)).strip().equals(FileHash.of(binary));
         } catch (IOException e) {
             return false;
         }
     }
 
-    private static Path sum(Path place) {
-        return place.resolveSibling("nats-server.sha256");
+    private static Path checksumFile(Path binary) {
+        return binary.resolveSibling("nats-server.sha256");
     }
 
     BinaryException unusable(IOException e) {
         return new BinaryException(
-                "The cache of nats-server binaries, " + binaries + ", is not usable: " + Reason.of(e) + ".",
+                "The cache of nats-server binaries, " + binaries + ", is not usable: " + FailureReason.of(e) + ".",
                 List.of(),
                 "Make it a directory that you can write to, or set STRETCHC_CACHE to another directory.");
     }

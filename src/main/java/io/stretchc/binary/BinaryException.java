@@ -11,12 +11,12 @@ public final class BinaryException extends StretchcException {
      * A fault.
      *
      * @param reasons what was tried, one line each
-     * @param fix the ways to solve it, one line each
+     * @param remedies the ways to solve it, one line each
      */
-    BinaryException(String message, List<String> reasons, String... fix) {
+    BinaryException(String message, List<String> reasons, String... remedies) {
         super(
                 Kind.UNREACHABLE,
-                Stream.of(Stream.of(message), reasons.stream().map("  "::concat), Stream.of(fix))
+                Stream.of(Stream.of(message), reasons.stream().map("  "::concat), Stream.of(remedies))
                         .flatMap(s -> s)
                         .collect(Collectors.joining("\n")));
     }

@@ -15,13 +15,15 @@ interface BinarySource {
      * @throws SourceFault when this source does not have the release, with the reason
      * @throws IOException when {@code work} cannot be used
      */
-    Path get(ServerVersion version, Path work) throws BinarySourceException, IOException;
+    Path fetch(ServerVersion version, Path work) throws BinarySourceException, IOException;
 
     /** Refuses a file whose digest is not the expected one. */
-    static void verify(Path file, String wanted, String vouching) throws BinarySourceException, IOException {
+    static void verifyChecksum(Path file, String expectedDigest, String digestSource)
+            throws BinarySourceException, IOException {
         String digest = FileHash.of(file);
-        if (!digest.equals(wanted)) {
-            throw new ChecksumException("its SHA-256 is " + digest + ", but " + vouching + " says " + wanted);
+        if (!digest.equals(expectedDigest)) {
+            throw new ChecksumException(
+                    "its SHA-256 is " + digest + ", but " + digestSource + " says " + expectedDigest);
         }
     }
 }

@@ -20,76 +20,77 @@ import java.util.stream.Stream;
  * changes, and is asked for every other version. A question costs an update of 9 to 11 MB; the answer is remembered.
  */
 final class DebianSource implements BinarySource {
-    private static final List<Suite> SUITES = List.of(new Suite("bookworm", "2.9."), new Suite("trixie", "2.10."));
-    private static final String MOVING = "sid";
+    private static final List<Suite> RELEASED_SUITES =
+            List.of(new Suite("bookworm", "2.9."), new Suite("trixie", "2.10."));
+    private static final String UNSTABLE_SUITE = "sid";
     private final Map<String, String> environment;
-    private final Path etc;
-    private final SortedMap<String, List<String>> known = new TreeMap<>();
+    private final Path aptDirectory;
+    private final SortedMap<String, List<String>> versionsBySuite = new TreeMap<>();
 
-    private record Suite(String name, String line) {}
+    private record Suite(String name, String versionPrefix) {}
 
     /**
      * Creates the source.
      *
-     * @param etc apt's configuration directory
+     * @param aptDirectory apt's configuration directory
      */
-    DebianSource(Map<String, String> environment, Path etc) {
+    DebianSource(Map<String, String> environment, Path aptDirectory) {
         this.environment = environment;
-        this.etc = etc;
+        this.aptDirectory = aptDirectory;
     }
 
     @Override
-    public Path get(ServerVersion version, Path work) throws BinarySourceException, IOException {
+    public Path fetch(ServerVersion version, Path work) throws BinarySourceException, IOException {
         var path = new SearchPath(environment);
-        path.need("apt-get");
-        AptSources mirror = AptSources.debian(AptSources.read(etc))
+        path.require("apt-get");
+        AptSources mirror = AptSources.findDebianArchive(AptSources.read(aptDirectory))
                 .orElseThrow(() -> new BinarySourceException(
                         "apt has no package source for Debian's main archive on this machine"));
-        var own = new TreeMap<>(environment);
-        own.put("LC_ALL", "C");
-        var runner = new ProcessRunner(own);
-        var has = new ArrayList<String>();
-        for (String suite : suites(version)) {
-            List<String> before = known.get(suite);
-            if (before == null || pick(before, version).isPresent()) {
-                var apt = Apt.of(runner, path, mirror, suite, Files.createDirectory(work.resolve(suite)));
-                List<String> now = apt.versions();
-                known.put(suite, now);
-                Optional<String> match = pick(now, version);
+        var aptEnvironment = new TreeMap<>(environment);
+        aptEnvironment.put("LC_ALL", "C");
+        var runner = new ProcessRunner(aptEnvironment);
+        var availability = new ArrayList<String>();
+        for (String suite : candidateSuites(version)) {
+            List<String> knownVersions = versionsBySuite.get(suite);
+            if (knownVersions == null || findMatch(knownVersions, version).isPresent()) {
+                var apt = Apt.forSuite(runner, path, mirror, suite, Files.createDirectory(work.resolve(suite)));
+                List<String> versions = apt.versions();
+                versionsBySuite.put(suite, versions);
+                Optional<String> match = findMatch(versions, version);
                 if (match.isPresent()) {
-                    return executable(apt.unpacked(match.get()));
+                    return findExecutable(apt.downloadAndUnpack(match.get()));
                 }
             }
-            List<String> other = known.getOrDefault(suite, List.of());
-            has.add(suite + " has " + (other.isEmpty() ? "none" : String.join(", ", other)));
+            List<String> otherVersions = versionsBySuite.getOrDefault(suite, List.of());
+            availability.add(suite + " has " + (otherVersions.isEmpty() ? "none" : String.join(", ", otherVersions)));
         }
-        throw new BinarySourceException("no Debian suite has this version: " + String.join("; ", has));
+        throw new BinarySourceException("no Debian suite has this version: " + String.join("; ", availability));
     }
 
     /** Returns the suites that may have a version, the most likely first. */
-    static List<String> suites(ServerVersion version) {
+    static List<String> candidateSuites(ServerVersion version) {
         return Stream.concat(
-                        SUITES.stream()
-                                .filter(s -> version.toString().startsWith(s.line()))
+                        RELEASED_SUITES.stream()
+                                .filter(s -> version.toString().startsWith(s.versionPrefix()))
                                 .map(Suite::name),
-                        Stream.of(MOVING))
+                        Stream.of(UNSTABLE_SUITE))
                 .toList();
     }
 
-    private static Optional<String> pick(List<String> debianVersions, ServerVersion wanted) {
+    private static Optional<String> findMatch(List<String> debianVersions, ServerVersion wanted) {
         return debianVersions.stream()
-                .filter(v -> upstream(v).equals(wanted.toString()))
+                .filter(v -> upstreamVersion(v).equals(wanted.toString()))
                 .findFirst();
     }
 
     /** Strips {@code 1:2.10.27+ds-1+b2} of its epoch, Debian's revision, and the mark of a repacked source. */
-    static String upstream(String debianVersion) {
+    static String upstreamVersion(String debianVersion) {
         String text = debianVersion.substring(debianVersion.indexOf(':') + 1);
         int revision = text.lastIndexOf('-');
         return (revision < 0 ? text : text.substring(0, revision)).replaceFirst("\\+(ds|dfsg)[0-9.]*$", "");
     }
 
-    private static Path executable(Path root) throws BinarySourceException {
+    private static Path findExecutable(Path root) throws BinarySourceException {
         return Stream.of("usr/sbin/nats-server", "usr/bin/nats-server")
                 .map(root::resolve)
                 .filter(f -> Files.isRegularFile(f, LinkOption.NOFOLLOW_LINKS))

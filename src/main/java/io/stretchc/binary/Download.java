@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /** Downloads a file over HTTP, bounded in size and in total time. */
 final class Download {
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private final Map<String, String> environment;
 
     /** Creates a downloader that uses the {@linkplain EnvironmentProxy proxy} of this environment. */
@@ -32,40 +32,41 @@ final class Download {
     }
 
     /** Writes the content of the address into a file. */
-    void to(Path file, URI address, Duration limit, long most) throws BinarySourceException {
-        var builder = HttpClient.newBuilder().connectTimeout(CONNECT_LIMIT).followRedirects(HttpClient.Redirect.NORMAL);
+    void toFile(Path file, URI address, Duration timeout, long maxBytes) throws BinarySourceException {
+        var builder =
+                HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NORMAL);
         EnvironmentProxy.configure(builder, environment);
         HttpClient client = builder.build();
         var download = new FutureTask<>(() -> {
-            HttpResponse<InputStream> reply =
+            HttpResponse<InputStream> response =
                     client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofInputStream());
-            Supplier<IOException> tooLarge = () -> new IOException("the file is larger than " + most + " bytes");
-            try (var body = new BoundedInput(reply.body(), most, tooLarge)) {
+            Supplier<IOException> tooLarge = () -> new IOException("the file is larger than " + maxBytes + " bytes");
+            try (var body = new BoundedInput(response.body(), maxBytes, tooLarge)) {
                 Files.copy(body, file, StandardCopyOption.REPLACE_EXISTING);
             }
-            return reply.statusCode();
+            return response.statusCode();
         });
         Threads.start("download", download);
-        int status = await(download, limit);
+        int status = await(download, timeout);
         if (status != 200) {
             throw new BinarySourceException("the server answered " + status + " for " + address);
         }
     }
 
     /** Waits for the whole download: a time limit of the request would end with the headers. */
-    private static int await(Future<Integer> download, Duration limit) throws BinarySourceException {
+    private static int await(Future<Integer> download, Duration timeout) throws BinarySourceException {
         try {
-            return download.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return download.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             download.cancel(true);
-            throw new BinarySourceException("the download did not end within " + limit.toSeconds() + " s");
+            throw new BinarySourceException("the download did not end within " + timeout.toSeconds() + " s");
         } catch (InterruptedException e) {
             download.cancel(true);
             Thread.currentThread().interrupt();
             throw new BinarySourceException("interrupted");
         } catch (ExecutionException e) {
             throw new BinarySourceException(
-                    "not reachable (" + Reason.of(e.getCause() == null ? e : e.getCause()) + ")");
+                    "not reachable (" + FailureReason.of(e.getCause() == null ? e : e.getCause()) + ")");
         }
     }
 }

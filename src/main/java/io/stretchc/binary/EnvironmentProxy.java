@@ -21,11 +21,11 @@ final class EnvironmentProxy extends ProxySelector {
     private static final int HTTP_PORT = 80;
 
     private final URI proxy;
-    private final List<String> exceptions;
+    private final List<String> noProxyEntries;
 
-    private EnvironmentProxy(URI proxy, String exceptions) {
+    private EnvironmentProxy(URI proxy, String noProxy) {
         this.proxy = proxy;
-        this.exceptions = Stream.of(exceptions.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
+        this.noProxyEntries = Stream.of(noProxy.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
                 .map(entry -> entry.replaceFirst("^\\*?\\.", ""))
                 .filter(entry -> !entry.isEmpty())
                 .toList();
@@ -78,7 +78,7 @@ final class EnvironmentProxy extends ProxySelector {
 
     @Override
     public List<Proxy> select(URI target) {
-        if (exceptions.stream().anyMatch(entry -> covers(entry, target))) {
+        if (noProxyEntries.stream().anyMatch(entry -> matches(entry, target))) {
             return List.of(Proxy.NO_PROXY);
         }
         int port = proxy.getPort() < 0 ? HTTP_PORT : proxy.getPort();
@@ -86,7 +86,7 @@ final class EnvironmentProxy extends ProxySelector {
     }
 
     /** An entry is {@code *}, or a host or domain with an optional port. */
-    private static boolean covers(String entry, URI target) {
+    private static boolean matches(String entry, URI target) {
         String host = "." + target.getHost().toLowerCase(Locale.ROOT);
         int port = target.getPort() < 0 ? 443 : target.getPort();
         return entry.equals("*") || host.endsWith("." + entry) || (host + ":" + port).endsWith("." + entry);

@@ -24,35 +24,37 @@ import java.util.stream.IntStream;
  */
 record GoSource(Map<String, String> environment) implements BinarySource {
     /** 67 s were measured with nothing cached on two busy cores. */
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration QUESTION_LIMIT = Duration.ofSeconds(30);
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern GO_VERSION = Pattern.compile("(?m)^go ?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
 
     @Override
-    public Path get(ServerVersion version, Path work) throws BinarySourceException {
+    public Path fetch(ServerVersion version, Path work) throws BinarySourceException {
         Path bin = work.resolve("bin");
-        var own = new TreeMap<>(environment);
-        own.put("GOBIN", bin.toString());
-        own.put("CGO_ENABLED", "0");
+        var buildEnvironment = new TreeMap<>(environment);
+        buildEnvironment.put("GOBIN", bin.toString());
+        buildEnvironment.put("CGO_ENABLED", "0");
         // with another target than this machine, `go install` refuses GOBIN, and the result could not be run
-        own.remove("GOOS");
-        own.remove("GOARCH");
+        buildEnvironment.remove("GOOS");
+        buildEnvironment.remove("GOARCH");
         String module = "github.com/nats-io/nats-server/v" + version.major() + "@v" + version;
-        String go = new SearchPath(environment).need("go");
-        var runner = new ProcessRunner(own);
-        ProcessResult result = runner.run(List.of(go, "install", "-trimpath", "-ldflags=-w", module), work, LIMIT);
+        String go = new SearchPath(environment).require("go");
+        var runner = new ProcessRunner(buildEnvironment);
+        ProcessResult result =
+                runner.run(List.of(go, "install", "-trimpath", "-ldflags=-w", module), work, BUILD_TIMEOUT);
         if (result.ok()) {
             return bin.resolve("nats-server");
         }
-        ProcessResult asked = runner.run(List.of(go, "env", "GOVERSION"), work, QUESTION_LIMIT);
-        Optional<int[]> installed = goVersion(asked.out());
-        ProcessResult goMod = runner.run(List.of(go, "list", "-m", "-f", "{{.GoMod}}", module), work, QUESTION_LIMIT);
-        Optional<int[]> needed = goMod.ok() ? goVersion(read(goMod.out().strip())) : Optional.empty();
+        ProcessResult goEnv = runner.run(List.of(go, "env", "GOVERSION"), work, QUERY_TIMEOUT);
+        Optional<int[]> installed = parseGoVersion(goEnv.out());
+        ProcessResult goMod = runner.run(List.of(go, "list", "-m", "-f", "{{.GoMod}}", module), work, QUERY_TIMEOUT);
+        Optional<int[]> needed =
+                goMod.ok() ? parseGoVersion(readOrEmpty(goMod.out().strip())) : Optional.empty();
         if (installed.isPresent() && needed.isPresent() && Arrays.compare(installed.get(), needed.get()) < 0) {
-            String toolchain = text(needed.get());
+            String toolchain = formatGoVersion(needed.get());
             throw new BinarySourceException(
-                    "it needs Go " + toolchain + ", but this machine has Go " + text(installed.get())
+                    "it needs Go " + toolchain + ", but this machine has Go " + formatGoVersion(installed.get())
                             + ". Install a newer Go, or let Go download it: GOTOOLCHAIN=go" + toolchain
                             + " stretchc lab fetch " + version + " --from go");
         }
@@ -60,7 +62,7 @@ record GoSource(Map<String, String> environment) implements BinarySource {
     }
 
     /** The text of a file; empty if it cannot be read, since it only serves to explain a failure. */
-    private static String read(String file) {
+    private static String readOrEmpty(String file) {
         try {
             return Files.readString(Path.of(file));
         } catch (IOException | InvalidPathException e) {
@@ -69,7 +71,7 @@ record GoSource(Map<String, String> environment) implements BinarySource {
     }
 
     /** The three numbers of a version of Go: {@code go1.26.8} as Go prints it, or {@code go 1.27} in a go.mod. */
-    private static Optional<int[]> goVersion(String text) {
+    private static Optional<int[]> parseGoVersion(String text) {
         Matcher version = GO_VERSION.matcher(text);
         if (!version.find()) {
             return Optional.empty();
@@ -79,7 +81,7 @@ record GoSource(Map<String, String> environment) implements BinarySource {
                 .toArray());
     }
 
-    private static String text(int[] version) {
+    private static String formatGoVersion(int[] version) {
         return version[0] + "." + version[1] + "." + version[2];
     }
 }

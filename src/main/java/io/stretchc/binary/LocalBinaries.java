@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 record LocalBinaries(Map<String, String> environment, BinaryCache cache, VersionProbe probe) {
     static final String VARIABLE = "STRETCHC_NATS_SERVER";
     /** Returns the first binary of the wanted version. */
-    Optional<ServerBinary> first(WantedVersion wanted, Consumer<String> notes) throws BinaryException {
+    Optional<ServerBinary> findFirst(WantedVersion wanted, Consumer<String> notes) throws BinaryException {
         return search(wanted::matches, notes, binary -> {
             boolean other = !wanted.matches(binary.version());
             if (other) {
@@ -33,7 +33,7 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
     }
 
     /** Returns all binaries. */
-    List<ServerBinary> all(Consumer<String> notes) throws BinaryException {
+    List<ServerBinary> findAll(Consumer<String> notes) throws BinaryException {
         var all = new ArrayList<ServerBinary>();
         search(version -> true, notes, binary -> !all.add(binary));
         return all;
@@ -42,74 +42,75 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
     /**
      * Asks one binary after the other until one is taken.
      *
-     * @param cached which releases of the cache are asked
+     * @param cachedVersionFilter which releases of the cache are asked
      */
     private Optional<ServerBinary> search(
-            Predicate<ServerVersion> cached, Consumer<String> notes, Predicate<ServerBinary> taken)
+            Predicate<ServerVersion> cachedVersionFilter, Consumer<String> notes, Predicate<ServerBinary> isAccepted)
             throws BinaryException {
-        for (Path file : checkedNames()) {
-            ServerBinary binary = named(file);
-            if (taken.test(binary)) {
+        for (Path file : checkedNamedPaths()) {
+            ServerBinary binary = probeNamed(file);
+            if (isAccepted.test(binary)) {
                 return Optional.of(binary);
             }
         }
         Stream<Optional<ServerBinary>> others = Stream.concat(
-                new SearchPath(environment).all("nats-server").stream().map(f -> found(f, Origin.PATH, notes)),
-                cache.versions().stream().filter(cached).map(v -> cached(v, notes)));
-        return others.flatMap(Optional::stream).filter(taken).findFirst();
+                new SearchPath(environment)
+                        .findAll("nats-server").stream().map(f -> probeDiscovered(f, Origin.PATH, notes)),
+                cache.versions().stream().filter(cachedVersionFilter).map(v -> findCached(v, notes)));
+        return others.flatMap(Optional::stream).filter(isAccepted).findFirst();
     }
 
     /** Returns the binary of a release in the cache, if it works. */
-    Optional<ServerBinary> cached(ServerVersion version, Consumer<String> notes) {
-        Path place = cache.place(version);
-        if (!Files.exists(place)) {
+    Optional<ServerBinary> findCached(ServerVersion version, Consumer<String> notes) {
+        Path file = cache.pathOf(version);
+        if (!Files.exists(file)) {
             return Optional.empty();
         }
-        if (!cache.intact(version)) {
-            notes.accept(place + " is skipped: it was changed after it was fetched");
+        if (!cache.isIntact(version)) {
+            notes.accept(file + " is skipped: it was changed after it was fetched");
             return Optional.empty();
         }
-        Optional<ServerBinary> binary = found(place, Origin.CACHE, notes);
+        Optional<ServerBinary> binary = probeDiscovered(file, Origin.CACHE, notes);
         if (binary.isPresent() && !binary.get().version().equals(version)) {
-            notes.accept(place + " has version " + binary.get().version() + ": skipped");
+            notes.accept(file + " has version " + binary.get().version() + ": skipped");
             return Optional.empty();
         }
         return binary;
     }
 
     /** Returns a binary that was named and therefore must work. */
-    private ServerBinary named(Path file) throws BinaryException {
-        VersionProbe.Answer answer = probe.ask(file);
-        ServerVersion version = answer.version();
+    private ServerBinary probeNamed(Path file) throws BinaryException {
+        VersionProbe.Result probed = probe.probe(file);
+        ServerVersion version = probed.version();
         if (version == null) {
-            throw broken(file, answer.problem());
+            throw unusableNamedBinary(file, probed.problem());
         }
         return new ServerBinary(file.toAbsolutePath().normalize(), version, Origin.ENVIRONMENT);
     }
 
-    private Optional<ServerBinary> found(Path file, Origin origin, Consumer<String> notes) {
-        VersionProbe.Answer answer = probe.ask(file);
-        ServerVersion version = answer.version();
+    private Optional<ServerBinary> probeDiscovered(Path file, Origin origin, Consumer<String> notes) {
+        VersionProbe.Result probed = probe.probe(file);
+        ServerVersion version = probed.version();
         if (version == null) {
-            notes.accept(file + " (" + origin + ") is skipped: " + answer.problem());
+            notes.accept(file + " (" + origin + ") is skipped: " + probed.problem());
             return Optional.empty();
         }
         return Optional.of(new ServerBinary(file.toAbsolutePath().normalize(), version, origin));
     }
 
     /** Returns the paths in the variable. All must exist, wherever in the list the wanted one is. */
-    private List<Path> checkedNames() throws BinaryException {
+    private List<Path> checkedNamedPaths() throws BinaryException {
         List<Path> named = SearchPath.split(environment.getOrDefault(VARIABLE, ""));
         for (Path file : named) {
-            String problem = VersionProbe.problem(file);
+            String problem = VersionProbe.whyNotExecutable(file);
             if (!problem.isEmpty()) {
-                throw broken(file, problem);
+                throw unusableNamedBinary(file, problem);
             }
         }
         return named;
     }
 
-    private static BinaryException broken(Path file, String problem) {
+    private static BinaryException unusableNamedBinary(Path file, String problem) {
         return new BinaryException(
                 "The nats-server binary " + Messages.of(file) + ", named by " + VARIABLE + ", cannot be used: "
                         + problem + ".",

@@ -24,17 +24,17 @@ import java.util.regex.Pattern;
  */
 record ReleaseSource(URI releases, String platform, Map<String, String> environment) implements BinarySource {
     private static final URI RELEASES = URI.create("https://github.com/nats-io/nats-server/releases/download/");
-    private static final Duration SUMS_LIMIT = Duration.ofSeconds(30);
-    private static final Duration ARCHIVE_LIMIT = Duration.ofMinutes(3);
-    private static final long SUMS_MOST = 256 * 1024;
-    private static final long ARCHIVE_MOST = 256L * 1024 * 1024;
+    private static final Duration CHECKSUMS_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(3);
+    private static final long MAX_CHECKSUMS_BYTES = 256 * 1024;
+    private static final long MAX_ARCHIVE_BYTES = 256L * 1024 * 1024;
 
     ReleaseSource(Map<String, String> environment) {
-        this(RELEASES, platform(System.getProperty("os.name", ""), System.getProperty("os.arch", "")), environment);
+        this(RELEASES, platformName(System.getProperty("os.name", ""), System.getProperty("os.arch", "")), environment);
     }
 
     /** Translates the names that Java uses. */
-    static String platform(String javaOs, String javaArch) {
+    static String platformName(String javaOs, String javaArch) {
         String os = javaOs.toLowerCase(Locale.ROOT);
         String arch = javaArch.toLowerCase(Locale.ROOT);
         return (os.startsWith("mac") ? "darwin" : os) + "-"
@@ -48,31 +48,32 @@ record ReleaseSource(URI releases, String platform, Map<String, String> environm
     }
 
     @Override
-    public Path get(ServerVersion version, Path work) throws BinarySourceException, IOException {
+    public Path fetch(ServerVersion version, Path work) throws BinarySourceException, IOException {
         var download = new Download(environment);
         URI release = releases.resolve("v" + version + "/");
-        String stem = "nats-server-v" + version + "-" + platform;
-        Path sums = work.resolve("sums");
-        download.to(sums, release.resolve("SHA256SUMS"), SUMS_LIMIT, SUMS_MOST);
-        String wanted = digest(Files.readString(sums, StandardCharsets.ISO_8859_1), stem + ".tar.gz")
+        String baseName = "nats-server-v" + version + "-" + platform;
+        Path checksums = work.resolve("sums");
+        download.toFile(checksums, release.resolve("SHA256SUMS"), CHECKSUMS_TIMEOUT, MAX_CHECKSUMS_BYTES);
+        String expectedDigest = findDigest(
+                        Files.readString(checksums, StandardCharsets.ISO_8859_1), baseName + ".tar.gz")
                 .orElseThrow(
                         () -> new BinarySourceException("SHA256SUMS of the release lists no archive for " + platform));
         Path archive = work.resolve("archive");
-        download.to(archive, release.resolve(stem + ".tar.gz"), ARCHIVE_LIMIT, ARCHIVE_MOST);
-        BinarySource.verify(archive, wanted, "SHA256SUMS of the release");
-        String entry = stem + "/nats-server";
-        String tar = new SearchPath(environment).need("tar");
-        new ProcessRunner(environment).run(List.of(tar, "-xzf", archive.toString(), entry), work, ARCHIVE_LIMIT);
+        download.toFile(archive, release.resolve(baseName + ".tar.gz"), ARCHIVE_TIMEOUT, MAX_ARCHIVE_BYTES);
+        BinarySource.verifyChecksum(archive, expectedDigest, "SHA256SUMS of the release");
+        String entry = baseName + "/nats-server";
+        String tar = new SearchPath(environment).require("tar");
+        new ProcessRunner(environment).run(List.of(tar, "-xzf", archive.toString(), entry), work, ARCHIVE_TIMEOUT);
         if (!Files.isRegularFile(work.resolve(entry), LinkOption.NOFOLLOW_LINKS)) {
-            throw new BinarySourceException(stem + ".tar.gz contains no " + entry);
+            throw new BinarySourceException(baseName + ".tar.gz contains no " + entry);
         }
         return work.resolve(entry);
     }
 
     /** Finds the digest of a file in the output of {@code sha256sum}: two spaces, or a space and a star, stand before its name. */
-    static Optional<String> digest(String sums, String file) {
+    static Optional<String> findDigest(String checksums, String file) {
         return Pattern.compile("(?m)^([0-9a-fA-F]{64}) [ *]" + Pattern.quote(file) + "\r?$")
-                .matcher(sums)
+                .matcher(checksums)
                 .results()
                 .map(m -> m.group(1).toLowerCase(Locale.ROOT))
                 .findFirst();

@@ -35,7 +35,7 @@ final class SearchPath {
     }
 
     /** Returns every executable file of this name. */
-    List<Path> all(String program) {
+    List<Path> findAll(String program) {
         return directories.stream()
                 .map(d -> d.resolve(program))
                 .filter(f -> Files.isRegularFile(f) && Files.isExecutable(f))
@@ -44,13 +44,13 @@ final class SearchPath {
     }
 
     /** Returns the program that a shell would run. */
-    Optional<Path> first(String program) {
-        return all(program).stream().findFirst();
+    Optional<Path> findFirst(String program) {
+        return findAll(program).stream().findFirst();
     }
 
     /** Returns the program that a shell would run, or fails when there is none. */
-    String need(String program) throws BinarySourceException {
-        return first(program)
+    String require(String program) throws BinarySourceException {
+        return findFirst(program)
                 .orElseThrow(() -> new BinarySourceException("there is no `" + program + "` on PATH"))
                 .toString();
     }

@@ -18,34 +18,34 @@ import org.jspecify.annotations.Nullable;
  * {@code --version} on standard output. Pre-releases answer {@code v2.15.0-RC.1} or {@code -dev} and are not accepted
  * as the release.
  */
-record VersionProbe(ProcessRunner runner, Duration limit) {
-    private static final Pattern ANSWER = Pattern.compile("nats-server: v(\\d+\\.\\d+\\.\\d+)\\s*");
+record VersionProbe(ProcessRunner runner, Duration timeout) {
+    private static final Pattern VERSION_OUTPUT = Pattern.compile("nats-server: v(\\d+\\.\\d+\\.\\d+)\\s*");
 
     /**
      * The answer: a version, or a problem.
      *
      * @param problem half a sentence; empty when there is a version
      */
-    record Answer(@Nullable ServerVersion version, String problem) {}
+    record Result(@Nullable ServerVersion version, String problem) {}
 
     /** Asks the executable, unless the file itself cannot be run. */
-    Answer ask(Path executable) {
-        String problem = problem(executable);
+    Result probe(Path executable) {
+        String problem = whyNotExecutable(executable);
         if (!problem.isEmpty()) {
-            return new Answer(null, problem);
+            return new Result(null, problem);
         }
         Path directory =
                 java.util.Objects.requireNonNull(executable.toAbsolutePath().getParent());
         ProcessResult result =
-                runner.run(List.of(executable.toAbsolutePath().toString(), "--version"), directory, limit);
-        Matcher m = ANSWER.matcher(result.out());
-        if (result.ok() && m.matches()) {
-            Optional<ServerVersion> version = ServerVersion.parse(m.group(1));
+                runner.run(List.of(executable.toAbsolutePath().toString(), "--version"), directory, timeout);
+        Matcher output = VERSION_OUTPUT.matcher(result.out());
+        if (result.ok() && output.matches()) {
+            Optional<ServerVersion> version = ServerVersion.parse(output.group(1));
             if (version.isPresent()) {
-                return new Answer(version.get(), "");
+                return new Result(version.get(), "");
             }
         }
-        return new Answer(
+        return new Result(
                 null,
                 result.ok()
                         ? "it does not answer --version as a nats-server release does: "
@@ -54,7 +54,7 @@ record VersionProbe(ProcessRunner runner, Duration limit) {
     }
 
     /** Returns the problem with the file itself; empty when it can be run. */
-    static String problem(Path executable) {
+    static String whyNotExecutable(Path executable) {
         if (!Files.exists(executable)) {
             return "there is no such file";
         }

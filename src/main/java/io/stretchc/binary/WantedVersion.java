@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param line whether any release of the minor version is accepted
  */
 public record WantedVersion(ServerVersion lowest, boolean line) {
-    private static final Pattern LINE = Pattern.compile("v?\\d+\\.\\d+");
+    private static final Pattern MINOR_VERSION = Pattern.compile("v?\\d+\\.\\d+");
 
     /** Returns the version that only this release matches. */
     public static WantedVersion exactly(ServerVersion version) {
@@ -22,8 +22,8 @@ public record WantedVersion(ServerVersion lowest, boolean line) {
 
     /** Reads {@code 2.12.15} or {@code 2.12}, with or without a leading {@code v}. */
     public static Optional<WantedVersion> parse(String text) {
-        boolean line = LINE.matcher(text).matches();
-        return ServerVersion.parse(text).map(v -> new WantedVersion(v, line));
+        boolean anyPatch = MINOR_VERSION.matcher(text).matches();
+        return ServerVersion.parse(text).map(v -> new WantedVersion(v, anyPatch));
     }
 
     /** Returns whether this version is accepted. */

@@ -14,7 +14,7 @@ class AptSourcesTest {
 
     @Test
     void readsOneLineEntries() {
-        assertThat(AptSources.oneLine("""
+        assertThat(AptSources.parseOneLineFormat("""
                         # deb http://mirror.example/off bookworm main
                         deb [ arch=amd64,arm64 signed-by=/a.gpg,/b.gpg lang=none ] http://mirror.example/debian bookworm main contrib # x
                         deb-src http://mirror.example/debian bookworm main
@@ -29,7 +29,7 @@ class AptSourcesTest {
 
     @Test
     void readsStanzasWithSeveralUrisAndSuites() {
-        assertThat(AptSources.deb822("""
+        assertThat(AptSources.parseDeb822("""
                         # a comment
                         Types: deb deb-src
                         URIs: http://mirror.example/debian
@@ -60,7 +60,7 @@ class AptSourcesTest {
 
     @Test
     void keepsAKeyThatStandsInTheFileAsItIs() {
-        assertThat(AptSources.deb822("""
+        assertThat(AptSources.parseDeb822("""
                                 Types: deb
                                 URIs: http://mirror.example/debian
                                 Suites: sid
@@ -84,13 +84,15 @@ class AptSourcesTest {
         var old = new AptSources(List.of(MIRROR), List.of("bookworm"), List.of("main"), "");
         var debian = new AptSources(List.of("http://corp.example/apt"), List.of("bookworm"), List.of("main"), KEYS);
 
-        assertThat(AptSources.debian(List.of(vendor, docker, security, old, debian)))
+        assertThat(AptSources.findDebianArchive(List.of(vendor, docker, security, old, debian)))
                 .contains(debian);
-        assertThat(AptSources.debian(List.of(vendor, docker, security, old))).contains(old);
-        assertThat(AptSources.debian(List.of(docker, security))).isEmpty();
-        assertThat(AptSources.debian(AptSources.oneLine("deb cdrom:[Debian]/ bookworm main")))
+        assertThat(AptSources.findDebianArchive(List.of(vendor, docker, security, old)))
+                .contains(old);
+        assertThat(AptSources.findDebianArchive(List.of(docker, security))).isEmpty();
+        assertThat(AptSources.findDebianArchive(AptSources.parseOneLineFormat("deb cdrom:[Debian]/ bookworm main")))
                 .isEmpty();
-        assertThat(AptSources.debian(AptSources.oneLine("deb https://node.example/node_20.x nodistro main")))
+        assertThat(AptSources.findDebianArchive(
+                        AptSources.parseOneLineFormat("deb https://node.example/node_20.x nodistro main")))
                 .isEmpty();
     }
 

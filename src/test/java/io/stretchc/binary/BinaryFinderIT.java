@@ -46,7 +46,7 @@ class BinaryFinderIT {
                 InstantSource.system());
     }
 
-    private void answers(ServerBinary binary, String version) {
+    private void assertReportsVersion(ServerBinary binary, String version) {
         ProcessResult result = new ProcessRunner(environment)
                 .run(List.of(binary.executable().toString(), "--version"), cache, Duration.ofSeconds(30));
         assertThat(result.out()).isEqualTo("nats-server: v" + version + "\n");
@@ -60,7 +60,7 @@ class BinaryFinderIT {
         for (String version : List.of("2.9.10", "2.10.27", "2.12.15", "2.15.1")) {
             WantedVersion wanted = WantedVersion.parse(version).orElseThrow();
 
-            answers(finder.fetch(wanted), version);
+            assertReportsVersion(finder.fetch(wanted), version);
 
             int lines = progress.size();
             assertThat(finder().find(wanted)).isPresent();
@@ -79,22 +79,22 @@ class BinaryFinderIT {
         ServerBinary binary =
                 finder().fetchFrom(source, ServerVersion.parse(version).orElseThrow());
 
-        answers(binary, version);
+        assertReportsVersion(binary, version);
         assertThat(binary.executable()).startsWith(cache);
     }
 
     @Test
     void saysInOneErrorWhyAVersionThatNeverWasCannotBeHad() throws Exception {
         BinaryFinder finder = finder();
-        BinaryException fault = org.assertj.core.api.Assertions.catchThrowableOfType(
+        BinaryException failure = org.assertj.core.api.Assertions.catchThrowableOfType(
                 BinaryException.class, () -> finder.fetch(WantedVersion.exactly(new ServerVersion(2, 15, 999))));
 
-        assertThat(fault.getMessage()
+        assertThat(failure.getMessage()
                         .lines()
                         .skip(1)
                         .takeWhile(l -> l.startsWith("  "))
                         .filter(l -> !l.contains(" on PATH has version ")))
                 .hasSize(SourceName.values().length - 1); // all but the wheel
-        assertThat(fault.getMessage().lines()).anyMatch(l -> l.contains(cache.toString()));
+        assertThat(failure.getMessage().lines()).anyMatch(l -> l.contains(cache.toString()));
     }
 }

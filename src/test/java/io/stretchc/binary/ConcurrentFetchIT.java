@@ -19,7 +19,7 @@ class ConcurrentFetchIT {
     private Path directory;
 
     private record Run(Process process, Path out, Path err) {
-        boolean waits() {
+        boolean isWaitingForLock() {
             try {
                 return Files.readString(err).contains("another process is fetching it");
             } catch (IOException e) {
@@ -45,7 +45,7 @@ class ConcurrentFetchIT {
             for (int i = 0; i < 3; i++) {
                 runs.add(start(i));
             }
-            await().until(() -> runs.stream().filter(Run::waits).count() == 2);
+            await().until(() -> runs.stream().filter(Run::isWaitingForLock).count() == 2);
             Files.createFile(go);
             for (Run run : runs) {
                 assertThat(run.process.waitFor(2, TimeUnit.MINUTES)).isTrue();

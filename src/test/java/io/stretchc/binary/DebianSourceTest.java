@@ -53,8 +53,8 @@ class DebianSourceTest {
         return new DebianSource(Map.of("PATH", bin + ":/usr/bin:/bin"), apt);
     }
 
-    private Path get(DebianSource source, String version) throws Exception {
-        return source.get(
+    private Path fetch(DebianSource source, String version) throws Exception {
+        return source.fetch(
                 ServerVersion.parse(version).orElseThrow(),
                 Files.createTempDirectory(directory, "work").toAbsolutePath());
     }
@@ -65,7 +65,7 @@ class DebianSourceTest {
 
     @Test
     void takesThePackageFromTheMachinesOwnMirrorAndKeys() throws Exception {
-        assertThat(get(source(), "2.10.27")).isExecutable().hasFileName("nats-server");
+        assertThat(fetch(source(), "2.10.27")).isExecutable().hasFileName("nats-server");
 
         assertThat(calls()).containsExactly("update in trixie", "download nats-server=2.10.27-1+b2 in trixie");
         assertThat(directory.resolve("sources")).hasContent("""
@@ -82,11 +82,11 @@ class DebianSourceTest {
     void asksASuiteOnce() throws Exception {
         DebianSource source = source();
 
-        assertThatThrownBy(() -> get(source, "2.12.15"))
+        assertThatThrownBy(() -> fetch(source, "2.12.15"))
                 .hasMessage("no Debian suite has this version: sid has 2.15.1+ds-1");
-        assertThatThrownBy(() -> get(source, "2.14.5"))
+        assertThatThrownBy(() -> fetch(source, "2.14.5"))
                 .hasMessage("no Debian suite has this version: sid has 2.15.1+ds-1");
-        assertThatThrownBy(() -> get(source, "2.9.11"))
+        assertThatThrownBy(() -> fetch(source, "2.9.11"))
                 .hasMessage("no Debian suite has this version: bookworm has none; sid has 2.15.1+ds-1");
 
         assertThat(calls()).containsExactly("update in sid", "update in bookworm");
@@ -94,22 +94,22 @@ class DebianSourceTest {
 
     @Test
     void aReleasedSuiteIsAskedForItsOwnLineOnly() {
-        assertThat(DebianSource.suites(new ServerVersion(2, 9, 10))).containsExactly("bookworm", "sid");
-        assertThat(DebianSource.suites(new ServerVersion(2, 10, 4))).containsExactly("trixie", "sid");
-        assertThat(DebianSource.suites(new ServerVersion(2, 15, 1))).containsExactly("sid");
+        assertThat(DebianSource.candidateSuites(new ServerVersion(2, 9, 10))).containsExactly("bookworm", "sid");
+        assertThat(DebianSource.candidateSuites(new ServerVersion(2, 10, 4))).containsExactly("trixie", "sid");
+        assertThat(DebianSource.candidateSuites(new ServerVersion(2, 15, 1))).containsExactly("sid");
     }
 
     @Test
     void readsTheUpstreamVersionOutOfDebians() {
         assertThat(List.of("2.9.10-1+b3", "2.15.1+ds-1", "2.15.1+ds1-1", "1:2.10.27-1~bpo12+1", "2.10.27"))
-                .extracting(DebianSource::upstream)
+                .extracting(DebianSource::upstreamVersion)
                 .containsExactly("2.9.10", "2.15.1", "2.15.1", "2.10.27", "2.10.27");
-        assertThat(DebianSource.upstream("2.15.0~rc1-1")).isEqualTo("2.15.0~rc1");
+        assertThat(DebianSource.upstreamVersion("2.15.0~rc1-1")).isEqualTo("2.15.0~rc1");
     }
 
     @Test
     void readsTheTableOfVersions() {
-        assertThat(Apt.madison("""
+        assertThat(Apt.parseMadison("""
                         nats-server | 2.10.27-1+b2 | http://mirror.example/debian trixie/main amd64 Packages
                         nats-server-x | 9.9.9-1 | http://mirror.example/debian trixie/main amd64 Packages
                         N: a remark
@@ -119,10 +119,10 @@ class DebianSourceTest {
     @Test
     void saysWhatTheMachineLacks() throws Exception {
         var bare = new DebianSource(Map.of("PATH", directory.toString()), apt);
-        assertThatThrownBy(() -> get(bare, "2.10.27")).hasMessage("there is no `apt-get` on PATH");
+        assertThatThrownBy(() -> fetch(bare, "2.10.27")).hasMessage("there is no `apt-get` on PATH");
 
         Files.writeString(apt.resolve("sources.list"), "");
-        assertThatThrownBy(() -> get(source(), "2.10.27"))
+        assertThatThrownBy(() -> fetch(source(), "2.10.27"))
                 .hasMessage("apt has no package source for Debian's main archive on this machine");
     }
 
@@ -130,13 +130,14 @@ class DebianSourceTest {
     void anUpdateThatFailsIsTheReason() {
         Script.write(bin.resolve("apt-get"), "echo 'E: The mirror is not reachable' >&2; exit 100");
 
-        assertThatThrownBy(() -> get(source(), "2.15.1")).hasMessage("apt-get update: E: The mirror is not reachable");
+        assertThatThrownBy(() -> fetch(source(), "2.15.1"))
+                .hasMessage("apt-get update: E: The mirror is not reachable");
     }
 
     @Test
     void anUpdateThatBringsNoListIsNotTakenForASuiteWithoutThePackage() {
         Script.write(bin.resolve("apt-get"), "exit 0");
 
-        assertThatThrownBy(() -> get(source(), "2.15.1")).hasMessage("apt-get update left no package list");
+        assertThatThrownBy(() -> fetch(source(), "2.15.1")).hasMessage("apt-get update left no package list");
     }
 }

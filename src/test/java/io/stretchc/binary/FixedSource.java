@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A source that always gives a server of one version, or always the same reason for giving none. */
-record FixedSource(SourceName name, String version, String reason, AtomicInteger asked) implements BinarySource {
+record FixedSource(SourceName name, String version, String reason, AtomicInteger fetchCount) implements BinarySource {
     static final String WRONG_CHECKSUM = "its SHA-256 is another one";
 
-    static FixedSource giving(SourceName name, String version) {
+    static FixedSource providing(SourceName name, String version) {
         return new FixedSource(name, version, "", new AtomicInteger());
     }
 
@@ -17,8 +17,8 @@ record FixedSource(SourceName name, String version, String reason, AtomicInteger
     }
 
     @Override
-    public Path get(ServerVersion wanted, Path work) throws BinarySourceException {
-        asked.incrementAndGet();
+    public Path fetch(ServerVersion wanted, Path work) throws BinarySourceException {
+        fetchCount.incrementAndGet();
         if (reason.equals(WRONG_CHECKSUM)) {
             throw new ChecksumException(reason);
         }

@@ -28,7 +28,7 @@ class GoSourceTest {
                 mkdir -p "$GOBIN"
                 echo "$@" "${GOOS-unset}" "${GOARCH-unset}" "$CGO_ENABLED" > "$GOBIN/nats-server\"""");
 
-        Path built = source().get(VERSION, directory);
+        Path built = source().fetch(VERSION, directory);
 
         assertThat(built).isEqualTo(directory.resolve("bin/nats-server"));
         assertThat(built)
@@ -39,7 +39,7 @@ class GoSourceTest {
     void givesGosOwnReason() {
         Script.write(directory.resolve("go"), "echo 'go: unknown revision v2.12.15' >&2; exit 1");
 
-        assertThatThrownBy(() -> source().get(VERSION, directory))
+        assertThatThrownBy(() -> source().fetch(VERSION, directory))
                 .isInstanceOf(BinarySourceException.class)
                 .hasMessage("go: unknown revision v2.12.15");
     }
@@ -51,14 +51,14 @@ class GoSourceTest {
                 directory.resolve("go"),
                 "case $1 in env) echo go1.26.8 ;; list) echo $PWD/go.mod ;; *) exit 1 ;; esac");
 
-        assertThatThrownBy(() -> source().get(VERSION, directory))
+        assertThatThrownBy(() -> source().fetch(VERSION, directory))
                 .hasMessageContaining("needs Go 1.27.0, but this machine has Go 1.26.8")
                 .hasMessageContaining("GOTOOLCHAIN=go1.27.0 stretchc lab fetch 2.12.15");
     }
 
     @Test
     void saysWhenThereIsNoGo() {
-        assertThatThrownBy(() -> new GoSource(Map.of("PATH", directory.toString())).get(VERSION, directory))
+        assertThatThrownBy(() -> new GoSource(Map.of("PATH", directory.toString())).fetch(VERSION, directory))
                 .hasMessage("there is no `go` on PATH");
     }
 }

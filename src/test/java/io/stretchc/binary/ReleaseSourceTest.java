@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleaseSourceTest {
     private static final String STEM = "nats-server-v2.12.15-linux-amd64";
     private final Map<String, byte[]> files = new TreeMap<>();
-    private static final Duration LONG = Duration.ofMinutes(2);
-    private final CountDownLatch over = new CountDownLatch(1);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(2);
+    private final CountDownLatch testFinished = new CountDownLatch(1);
 
     @TempDir
     private Path work;
@@ -58,7 +58,7 @@ class ReleaseSourceTest {
             exchange.getResponseBody().write(new byte[10]);
             exchange.getResponseBody().flush();
             try {
-                over.await();
+                testFinished.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -69,20 +69,20 @@ class ReleaseSourceTest {
 
     @AfterEach
     void tearDown() {
-        over.countDown();
+        testFinished.countDown();
         server.stop(0);
     }
 
-    private Path get(String under) throws Exception {
+    private Path fetch(String under) throws Exception {
         var source = new ReleaseSource(base.resolve(under), "linux-amd64", Map.of("PATH", "/usr/bin:/bin"));
-        return source.get(new ServerVersion(2, 12, 15), work);
+        return source.fetch(new ServerVersion(2, 12, 15), work);
     }
 
     private void publish(String file, Path content) throws IOException {
         files.put("/v2.12.15/" + file, Files.readAllBytes(content));
     }
 
-    private void sums(String text) {
+    private void publishChecksums(String text) {
         files.put("/v2.12.15/SHA256SUMS", text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }
 
@@ -97,7 +97,7 @@ class ReleaseSourceTest {
             Files.writeString(file, text);
         }
         Path made = from.resolve("made");
-        assertThat(ProcessRunner.run(LONG, "tar", "-czf", made.toString(), "-C", from.toString(), entry)
+        assertThat(ProcessRunner.run(LONG_TIMEOUT, "tar", "-czf", made.toString(), "-C", from.toString(), entry)
                         .ok())
                 .isTrue();
         return made;
@@ -111,36 +111,36 @@ class ReleaseSourceTest {
     void takesTheArchiveOfThisPlatformThatTheListVouchesFor() throws Exception {
         Path archive = archive();
         publish(STEM + ".tar.gz", archive);
-        sums("0".repeat(64) + "  nats-server-v2.12.15-linux-arm64.tar.gz\n"
+        publishChecksums("0".repeat(64) + "  nats-server-v2.12.15-linux-arm64.tar.gz\n"
                 + FileHash.of(archive).toUpperCase(java.util.Locale.ROOT) + "  " + STEM + ".tar.gz\n");
 
-        assertThat(get("")).hasContent("the program");
+        assertThat(fetch("")).hasContent("the program");
     }
 
     @Test
     void followsRedirections() throws Exception {
         Path archive = archive();
         publish(STEM + ".tar.gz", archive);
-        sums(FileHash.of(archive) + " *" + STEM + ".tar.gz\n");
+        publishChecksums(FileHash.of(archive) + " *" + STEM + ".tar.gz\n");
 
-        assertThat(get("moved/")).hasContent("the program");
+        assertThat(fetch("moved/")).hasContent("the program");
     }
 
     @Test
     void aLinkInTheArchiveIsNotTaken() throws Exception {
         Path link = archive(STEM + "/nats-server", "");
         publish(STEM + ".tar.gz", link);
-        sums(FileHash.of(link) + "  " + STEM + ".tar.gz\n");
+        publishChecksums(FileHash.of(link) + "  " + STEM + ".tar.gz\n");
 
-        assertThatThrownBy(() -> get("")).hasMessage(STEM + ".tar.gz contains no " + STEM + "/nats-server");
+        assertThatThrownBy(() -> fetch("")).hasMessage(STEM + ".tar.gz contains no " + STEM + "/nats-server");
     }
 
     @Test
     void refusesAnArchiveOfAnotherChecksum() throws Exception {
         publish(STEM + ".tar.gz", archive());
-        sums("0".repeat(64) + "  " + STEM + ".tar.gz\n");
+        publishChecksums("0".repeat(64) + "  " + STEM + ".tar.gz\n");
 
-        assertThatThrownBy(() -> get(""))
+        assertThatThrownBy(() -> fetch(""))
                 .isInstanceOf(ChecksumException.class)
                 .hasMessageContaining("SHA256SUMS of the release says " + "0".repeat(64));
         assertThat(work.resolve("nats-server")).doesNotExist();
@@ -149,20 +149,21 @@ class ReleaseSourceTest {
     @Test
     void refusesAnArchiveThatTheListDoesNotName() throws Exception {
         publish(STEM + ".tar.gz", archive());
-        sums(FileHash.of(archive()) + "  other.tar.gz\n" + FileHash.of(archive()) + " " + STEM + ".tar.gz\n");
+        publishChecksums(
+                FileHash.of(archive()) + "  other.tar.gz\n" + FileHash.of(archive()) + " " + STEM + ".tar.gz\n");
 
-        assertThatThrownBy(() -> get("")).hasMessage("SHA256SUMS of the release lists no archive for linux-amd64");
+        assertThatThrownBy(() -> fetch("")).hasMessage("SHA256SUMS of the release lists no archive for linux-amd64");
     }
 
     @Test
     void saysWhatIsNotThere() throws Exception {
-        assertThatThrownBy(() -> get(""))
+        assertThatThrownBy(() -> fetch(""))
                 .hasMessage("the server answered 404 for " + base.resolve("v2.12.15/SHA256SUMS"));
 
         Path other = archive("README.md", "text");
         publish(STEM + ".tar.gz", other);
-        sums(FileHash.of(other) + "  " + STEM + ".tar.gz\n");
-        assertThatThrownBy(() -> get("")).hasMessage(STEM + ".tar.gz contains no " + STEM + "/nats-server");
+        publishChecksums(FileHash.of(other) + "  " + STEM + ".tar.gz\n");
+        assertThatThrownBy(() -> fetch("")).hasMessage(STEM + ".tar.gz contains no " + STEM + "/nats-server");
     }
 
     @Test
@@ -172,7 +173,7 @@ class ReleaseSourceTest {
             port = socket.getLocalPort();
         }
         var address = URI.create("http://127.0.0.1:" + port + "/");
-        assertThatThrownBy(() -> download(address, LONG, 10))
+        assertThatThrownBy(() -> download(address, LONG_TIMEOUT, 10))
                 .isInstanceOf(BinarySourceException.class)
                 .hasMessageStartingWith("not reachable (");
     }
@@ -186,17 +187,17 @@ class ReleaseSourceTest {
     @Test
     void aBodyThatIsTooLargeIsCutOff() {
         files.put("/large", new byte[1001]);
-        assertThatThrownBy(() -> download(base.resolve("large"), LONG, 1000))
+        assertThatThrownBy(() -> download(base.resolve("large"), LONG_TIMEOUT, 1000))
                 .hasMessageContaining("the file is larger than 1000 bytes");
         files.put("/fits", new byte[1000]);
         assertThat(work.resolve("file")).satisfies(f -> {
-            download(base.resolve("fits"), LONG, 1000);
+            download(base.resolve("fits"), LONG_TIMEOUT, 1000);
             assertThat(f).hasSize(1000);
         });
     }
 
-    private void download(URI address, Duration limit, long most) throws BinarySourceException, IOException {
-        new Download(Map.of()).to(work.resolve("file"), address, limit, most);
+    private void download(URI address, Duration timeout, long maxBytes) throws BinarySourceException, IOException {
+        new Download(Map.of()).toFile(work.resolve("file"), address, timeout, maxBytes);
     }
 
     @Test
@@ -204,7 +205,7 @@ class ReleaseSourceTest {
         files.put("/through", "by proxy".getBytes(java.nio.charset.StandardCharsets.UTF_8));
         var proxied = new Download(Map.of("https_proxy", base.toString()));
 
-        proxied.to(work.resolve("file"), URI.create("http://release.invalid/through"), LONG, 100);
+        proxied.toFile(work.resolve("file"), URI.create("http://release.invalid/through"), LONG_TIMEOUT, 100);
 
         assertThat(work.resolve("file")).hasContent("by proxy");
     }
@@ -219,7 +220,7 @@ class ReleaseSourceTest {
         });
         var proxied = new Download(Map.of("HTTPS_PROXY", "http://me:p%40ss@" + base.getAuthority()));
 
-        proxied.to(work.resolve("file"), URI.create("http://release.invalid/guarded"), LONG, 100);
+        proxied.toFile(work.resolve("file"), URI.create("http://release.invalid/guarded"), LONG_TIMEOUT, 100);
 
         assertThat(work.resolve("file")).exists();
     }
@@ -228,16 +229,16 @@ class ReleaseSourceTest {
     void readsTheFormsThatSha256sumWrites() {
         String sums = "a".repeat(64) + "  one.tar.gz\n" + "B".repeat(64) + " *two words.zip\r\nnonsense\n";
 
-        assertThat(ReleaseSource.digest(sums, "one.tar.gz")).contains("a".repeat(64));
-        assertThat(ReleaseSource.digest(sums, "two words.zip")).contains("b".repeat(64));
-        assertThat(ReleaseSource.digest(sums, "words.zip")).isEmpty();
+        assertThat(ReleaseSource.findDigest(sums, "one.tar.gz")).contains("a".repeat(64));
+        assertThat(ReleaseSource.findDigest(sums, "two words.zip")).contains("b".repeat(64));
+        assertThat(ReleaseSource.findDigest(sums, "words.zip")).isEmpty();
     }
 
     @Test
     void namesPlatformsAsTheReleasesDo() {
-        assertThat(ReleaseSource.platform("Linux", "amd64")).isEqualTo("linux-amd64");
-        assertThat(ReleaseSource.platform("Mac OS X", "aarch64")).isEqualTo("darwin-arm64");
-        assertThat(ReleaseSource.platform("FreeBSD", "i386")).isEqualTo("freebsd-386");
-        assertThat(ReleaseSource.platform("Linux", "s390x")).isEqualTo("linux-s390x");
+        assertThat(ReleaseSource.platformName("Linux", "amd64")).isEqualTo("linux-amd64");
+        assertThat(ReleaseSource.platformName("Mac OS X", "aarch64")).isEqualTo("darwin-arm64");
+        assertThat(ReleaseSource.platformName("FreeBSD", "i386")).isEqualTo("freebsd-386");
+        assertThat(ReleaseSource.platformName("Linux", "s390x")).isEqualTo("linux-s390x");
     }
 }

@@ -84,7 +84,7 @@ class WheelSourceTest {
         Path work = Files.createDirectory(directory.resolve("work"));
         var source = new WheelSource(Map.of("PATH", directory.resolve("bin") + ":/usr/bin:/bin"));
 
-        assertThat(source.get(new ServerVersion(2, 15, 1), work)).hasContent("program");
+        assertThat(source.fetch(new ServerVersion(2, 15, 1), work)).hasContent("program");
         assertThat(Files.readString(directory.resolve("arguments")))
                 .startsWith("-m pip ")
                 .contains(" download --no-deps --only-binary :all: ")

@@ -25,76 +25,81 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** Backs up the streams that a snapshot shows, several at a time. */
-public record BackupRun(Console console, String out, int parallel, int chunk, int window) {
-    private static final Duration QUIET = Duration.ofSeconds(20);
+public record BackupRun(Console console, String outputDirectory, int parallel, int chunkBytes, int windowBytes) {
+    private static final Duration CHUNK_TIMEOUT = Duration.ofSeconds(20);
 
     /** Selects the streams to back up; empty lists select all. */
     public BackupView take(
-            ClusterSnapshot seen, LiveAccounts accounts, List<String> onlyAccounts, List<String> onlyStreams)
+            ClusterSnapshot snapshot, LiveAccounts accounts, List<String> onlyAccounts, List<String> onlyStreams)
             throws QueryFault, BackupException {
-        List<StreamState> wanted = seen.streams().stream()
+        List<StreamState> selected = snapshot.streams().stream()
                 .filter(s -> onlyAccounts.isEmpty() || onlyAccounts.contains(s.account()))
                 .filter(s -> onlyStreams.isEmpty() || onlyStreams.contains(s.name()))
                 .toList();
         for (String name : onlyStreams) {
-            if (wanted.stream().noneMatch(s -> s.name().equals(name))) {
+            if (selected.stream().noneMatch(s -> s.name().equals(name))) {
                 throw new BackupException("The cluster has no stream " + Messages.of(name)
                         + (onlyAccounts.isEmpty() ? "" : " in " + Messages.all(onlyAccounts)) + ".");
             }
         }
         for (String name : onlyAccounts) {
-            if (wanted.stream().noneMatch(s -> s.account().equals(name))) {
+            if (selected.stream().noneMatch(s -> s.account().equals(name))) {
                 throw new BackupException("The cluster has no streams in an account " + Messages.of(name) + ".");
             }
         }
-        for (Gap gap : seen.gaps()) {
+        for (Gap gap : snapshot.gaps()) {
             console.say("  not seen: " + Messages.plain(gap.subject()) + ": " + Messages.sentence(gap.reason()));
         }
         var lines = new ArrayList<Line>();
-        var able = new ArrayList<StreamState>();
-        for (StreamState s : wanted) {
-            String why = why(s, accounts, seen);
-            if (why.isEmpty()) {
-                able.add(s);
+        var possible = new ArrayList<StreamState>();
+        for (StreamState s : selected) {
+            String reason = whyNotPossible(s, accounts, snapshot);
+            if (reason.isEmpty()) {
+                possible.add(s);
             } else {
-                lines.add(new Line(s.account(), s.name(), new Outcome.Failed(why)));
+                lines.add(new Line(s.account(), s.name(), new Outcome.Failed(reason)));
             }
         }
-        lines.addAll(take(able, accounts, seen));
+        lines.addAll(backUpInParallel(possible, accounts, snapshot));
         return new BackupView(lines);
     }
 
-    private static String why(StreamState s, LiveAccounts accounts, ClusterSnapshot seen) {
-        if (!accounts.reaches(s.account())) {
-            return accounts.missing(s.account());
+    private static String whyNotPossible(StreamState stream, LiveAccounts accounts, ClusterSnapshot snapshot) {
+        if (!accounts.reaches(stream.account())) {
+            return accounts.missing(stream.account());
         }
-        if (s.now().leader() == null) {
+        if (stream.now().leader() == null) {
             return "it has no leader";
         }
-        return s.config().storage().equals("memory") && !ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(version(s, seen))
+        return stream.config().storage().equals("memory")
+                        && !ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(leaderVersion(stream, snapshot))
                 ? "it is kept in memory, and nats-server before 2.15 cannot back up such streams"
                 : "";
     }
 
-    private static ServerVersion version(StreamState s, ClusterSnapshot seen) {
-        return Optional.ofNullable(s.now().leader())
-                .flatMap(seen::server)
+    private static ServerVersion leaderVersion(StreamState stream, ClusterSnapshot snapshot) {
+        return Optional.ofNullable(stream.now().leader())
+                .flatMap(snapshot::server)
                 .map(ServerState::version)
                 .orElse(ServerFact.SUPPORTED.since());
     }
 
-    private List<Line> take(List<StreamState> streams, LiveAccounts accounts, ClusterSnapshot seen)
+    private List<Line> backUpInParallel(List<StreamState> streams, LiveAccounts accounts, ClusterSnapshot snapshot)
             throws QueryFault, BackupException {
         long bytes = streams.stream().mapToLong(StreamState::bytes).sum();
-        String what = "backing up " + Messages.count(streams.size(), "stream");
-        try (var directory = BackupDirectory.open(out)) {
-            var progress = new TransferProgress(console, what, bytes);
+        String activity = "backing up " + Messages.count(streams.size(), "stream");
+        try (var directory = BackupDirectory.open(outputDirectory)) {
+            var progress = new TransferProgress(console, activity, bytes);
             var backups = new StreamBackups(
-                    directory, accounts, console.clock()::now, new StreamBackups.Settings(chunk, window, QUIET));
+                    directory,
+                    accounts,
+                    console.clock()::now,
+                    new StreamBackups.Settings(chunkBytes, windowBytes, CHUNK_TIMEOUT));
             var tasks = new ArrayList<Callable<Line>>();
             for (StreamState s : streams) {
-                var target = new Target(s.account(), s.name(), seen.cluster(), version(s, seen), s.consumers());
-                tasks.add(() -> new Line(s.account(), s.name(), backups.take(target, progress::more)));
+                var target = new Target(
+                        s.account(), s.name(), snapshot.cluster(), leaderVersion(s, snapshot), s.consumers());
+                tasks.add(() -> new Line(s.account(), s.name(), backups.take(target, progress::addBytes)));
             }
             return Threads.together("backup", parallel, tasks, Exception.class, InterruptedException::new);
         } catch (QueryFault | BackupException | RuntimeException e) {

@@ -15,64 +15,67 @@ import org.jspecify.annotations.Nullable;
 
 /** A stream in the store of a server that does not run: a directory below that of its account. */
 record CopiedStream(Path directory, String account, String name) {
-    private static final Path CONFIGURATION = Path.of("meta.inf");
-    private static final int DEPTH = 8;
-    private static final int MOST_NAMED = 10;
+    private static final Path CONFIG_FILE = Path.of("meta.inf");
+    private static final int MAX_SEARCH_DEPTH = 8;
+    private static final int MAX_NAMES_IN_MESSAGE = 10;
 
     /**
      * Finds a stream below a directory.
      *
      * @param account its account; null if only one account has a stream of this name
      */
-    static CopiedStream in(Path copy, @Nullable String account, String name) throws BackupException {
+    static CopiedStream find(Path storeCopy, @Nullable String account, String name) throws BackupException {
         List<CopiedStream> all;
         try (Stream<Path> files = Files.find(
-                copy.toAbsolutePath().normalize(), DEPTH, (p, a) -> p.endsWith(CONFIGURATION) && of(p) != null)) {
-            all = files.flatMap(p -> Stream.ofNullable(of(p)))
+                storeCopy.toAbsolutePath().normalize(),
+                MAX_SEARCH_DEPTH,
+                (p, a) -> p.endsWith(CONFIG_FILE) && fromConfigFile(p) != null)) {
+            all = files.flatMap(p -> Stream.ofNullable(fromConfigFile(p)))
                     .sorted(Comparator.comparing(CopiedStream::account).thenComparing(CopiedStream::name))
                     .toList();
         } catch (IOException | java.io.UncheckedIOException e) {
-            throw new BackupException("The copy in " + Messages.of(copy) + " cannot be read.");
+            throw new BackupException("The copy in " + Messages.of(storeCopy) + " cannot be read.");
         }
-        List<CopiedStream> found = all.stream()
+        List<CopiedStream> matches = all.stream()
                 .filter(s -> s.name.equals(name) && (account == null || s.account.equals(account)))
                 .toList();
-        if (found.size() > 1) {
-            throw new BackupException(Messages.text("""
-                    Several streams below `%s` are called `%s`, in %s. Name the account with `--account`, or the
-                    directory of one server.""", copy, name, names(found, CopiedStream::account)));
-        }
-        if (found.isEmpty()) {
-            String others = all.isEmpty()
-                    ? ". Name the store of a server: the directory that contains `jetstream`."
-                    : Messages.text(", but there are %s.", names(all, CopiedStream::name));
+        if (matches.size() > 1) {
             throw new BackupException(
-                    "There is no stream " + Messages.of(name) + " below " + Messages.of(copy) + others);
+                    Messages.text("""
+                    Several streams below `%s` are called `%s`, in %s. Name the account with `--account`, or the
+                    directory of one server.""", storeCopy, name, distinctNames(matches, CopiedStream::account)));
         }
-        if (Files.exists(found.get(0).directory.resolve("meta.key"))) {
+        if (matches.isEmpty()) {
+            String hint = all.isEmpty()
+                    ? ". Name the store of a server: the directory that contains `jetstream`."
+                    : Messages.text(", but there are %s.", distinctNames(all, CopiedStream::name));
+            throw new BackupException(
+                    "There is no stream " + Messages.of(name) + " below " + Messages.of(storeCopy) + hint);
+        }
+        if (Files.exists(matches.get(0).directory.resolve("meta.key"))) {
             throw new BackupException(
                     "The store is encrypted. Start a nats-server of its own on a copy, with the key of the"
                             + " cluster, and use `stretchc backup` there.");
         }
-        return found.get(0);
+        return matches.get(0);
     }
 
-    private static List<String> names(List<CopiedStream> streams, Function<CopiedStream, String> name) {
-        return streams.stream().map(name).distinct().limit(MOST_NAMED).toList();
+    private static List<String> distinctNames(List<CopiedStream> streams, Function<CopiedStream, String> name) {
+        return streams.stream().map(name).distinct().limit(MAX_NAMES_IN_MESSAGE).toList();
     }
 
-    private static @Nullable CopiedStream of(Path configuration) {
-        int names = configuration.getNameCount();
-        return names > 3 && configuration.getName(names - 3).endsWith("streams")
+    private static @Nullable CopiedStream fromConfigFile(Path configFile) {
+        int depth = configFile.getNameCount();
+        return depth > 3 && configFile.getName(depth - 3).endsWith("streams")
                 ? new CopiedStream(
-                        configuration.resolveSibling("").normalize(),
-                        configuration.getName(names - 4).toString(),
-                        configuration.getName(names - 2).toString())
+                        configFile.resolveSibling("").normalize(),
+                        configFile.getName(depth - 4).toString(),
+                        configFile.getName(depth - 2).toString())
                 : null;
     }
 
-    StoredConfig configuration() throws BackupException {
-        Path file = directory.resolve(CONFIGURATION);
+    StoredConfig readConfig() throws BackupException {
+        Path file = directory.resolve(CONFIG_FILE);
         try {
             return StoredConfig.read(Files.readString(file))
                     .orElseThrow(
@@ -83,16 +86,18 @@ record CopiedStream(Path directory, String account, String name) {
     }
 
     /** Copies its messages in place of those of the same stream in another store. */
-    void into(Path store) throws IOException {
-        Path to;
-        try (Stream<Path> files = Files.find(store, DEPTH, (p, a) -> p.endsWith(Path.of("streams", name, "msgs")))) {
-            to = files.findFirst().orElseThrow(() -> new IOException("the server did not create the stream"));
+    void copyMessagesInto(Path store) throws IOException {
+        Path targetDirectory;
+        try (Stream<Path> files =
+                Files.find(store, MAX_SEARCH_DEPTH, (p, a) -> p.endsWith(Path.of("streams", name, "msgs")))) {
+            targetDirectory =
+                    files.findFirst().orElseThrow(() -> new IOException("the server did not create the stream"));
         }
-        AtomicFile.delete(to);
-        Files.createDirectories(to);
+        AtomicFile.delete(targetDirectory);
+        Files.createDirectories(targetDirectory);
         try (Stream<Path> files = Files.list(directory.resolve("msgs"))) {
             for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(file.getFileName()));
+                Files.copy(file, targetDirectory.resolve(file.getFileName()));
             }
         }
     }

@@ -6,7 +6,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.backups.codec.ReplicaStores;
-import io.stretchc.backups.codec.StreamLook;
+import io.stretchc.backups.codec.StreamInspector;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.store.Accounts;
 import io.stretchc.backups.store.BackupException;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param streams restores only streams with these names; empty for all
  * @param tags tags of the placement, instead of those in the backup
  * @param replicas 1 to 5, or 0 for the number in the backup
- * @param check whether to read the backups only
+ * @param checkOnly whether to read the backups only
  */
 public record RestoreRun(
         Console console,
@@ -53,83 +53,87 @@ public record RestoreRun(
         List<String> streams,
         List<String> tags,
         int replicas,
-        boolean check,
+        boolean checkOnly,
         Connection connection,
         @Nullable ResolvedTopology topology) {
-    private static final Duration SETTLING = Duration.ofMinutes(3);
+    private static final Duration REPLICATION_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration CONSUMER_TIMEOUT = Duration.ofSeconds(30);
     private static final long SLOWEST_BYTES_PER_SECOND = 5_000_000;
-    private static final String ODD = ".*[.*>\\s/\\\\\\p{Cntrl}].*";
+    private static final String INVALID_STREAM_NAME = ".*[.*>\\s/\\\\\\p{Cntrl}].*";
 
     /** A complete backup and the account that it goes to. */
-    private record Wanted(String account, StoredBackup.Whole backup) {
+    private record PendingRestore(String account, StoredBackup.Whole backup) {
         String stream() {
             return backup.file().stream();
         }
     }
 
     public ExitCode run() throws QueryFault, CredentialsException, BackupException {
-        List<BackupSearch.Found> found = found();
-        Logins logins = check ? null : connection.logins(console, topology);
-        var wanted = new ArrayList<Wanted>();
-        boolean damaged = false;
-        for (BackupSearch.Found f : found) {
+        List<BackupSearch.Found> candidates = selectBackups();
+        Logins credentials = checkOnly ? null : connection.logins(console, topology);
+        var restores = new ArrayList<PendingRestore>();
+        boolean anyDamaged = false;
+        for (BackupSearch.Found candidate : candidates) {
             try {
-                wanted.add(wanted(f, logins));
+                restores.add(verifyBackup(candidate, credentials));
             } catch (BackupException e) {
-                damaged = true;
+                anyDamaged = true;
                 console.say("stretchc: " + e.getMessage());
             }
         }
-        if (damaged) {
-            say(wanted);
+        if (anyDamaged) {
+            printCheckResults(restores);
             return ExitCode.INVALID;
         }
-        twice(wanted);
-        if (check || logins == null) {
-            say(wanted);
+        checkNoDuplicates(restores);
+        if (checkOnly || credentials == null) {
+            printCheckResults(restores);
             return ExitCode.OK;
         }
-        try (var accounts = new LiveAccounts(logins);
-                var system = JnatsQuery.connect(logins.system())) {
-            ServerVersion version = version(system);
-            refuse(wanted, accounts, version);
-            takenTwice(wanted, accounts, version);
-            for (Wanted w : wanted) {
-                restore(w, accounts, new ReplicaStores(system));
+        try (var accounts = new LiveAccounts(credentials);
+                var system = JnatsQuery.connect(credentials.system())) {
+            ServerVersion version = oldestServerVersion(system);
+            checkRestorable(restores, accounts, version);
+            warnOfRepeatedSourcing(restores, accounts, version);
+            for (PendingRestore pending : restores) {
+                restore(pending, accounts, new ReplicaStores(system));
             }
             return ExitCode.OK;
         }
     }
 
     /** Reads one backup to its end. */
-    private Wanted wanted(BackupSearch.Found f, @Nullable Logins logins) throws BackupException {
-        if (!f.fault().isEmpty()) {
-            throw new BackupException(f.fault());
+    private PendingRestore verifyBackup(BackupSearch.Found candidate, @Nullable Logins credentials)
+            throws BackupException {
+        if (!candidate.fault().isEmpty()) {
+            throw new BackupException(candidate.fault());
         }
-        StoredBackup.Whole whole = f.backup().check();
-        String name = whole.file().stream();
-        if (name.isEmpty() || name.matches(ODD)) {
+        StoredBackup.Whole verified = candidate.backup().check();
+        String name = verified.file().stream();
+        if (name.isEmpty() || name.matches(INVALID_STREAM_NAME)) {
             throw new BackupException(Messages.text("""
                     The backup in `%s` is of a stream `%s`, and nats-server accepts no stream of that
-                    name.""", f.backup().directory(), name));
+                    name.""", candidate.backup().directory(), name));
         }
-        return new Wanted(check ? f.account() : account(f, logins), whole);
+        return new PendingRestore(checkOnly ? candidate.account() : targetAccount(candidate, credentials), verified);
     }
 
     /** Prints the complete backups when nothing is to be restored. */
-    private void say(List<Wanted> wanted) {
-        if (check) {
-            wanted.forEach(w -> console.println(whole(w)));
+    private void printCheckResults(List<PendingRestore> restores) {
+        if (checkOnly) {
+            restores.forEach(pending -> console.println(describeVerified(pending)));
         }
     }
 
-    private List<BackupSearch.Found> found() throws BackupException {
+    private List<BackupSearch.Found> selectBackups() throws BackupException {
         List<BackupSearch.Found> all = BackupSearch.below(directory);
         List<BackupSearch.Found> chosen = all.stream()
-                .filter(f -> streams.isEmpty() || !f.fault().isEmpty() || streams.contains(f.stream()))
-                .filter(f ->
-                        account == null || f.account().isEmpty() || f.account().equals(account) || !f.told())
+                .filter(candidate ->
+                        streams.isEmpty() || !candidate.fault().isEmpty() || streams.contains(candidate.stream()))
+                .filter(candidate -> account == null
+                        || candidate.account().isEmpty()
+                        || candidate.account().equals(account)
+                        || !candidate.hasManifest())
                 .toList();
         if (chosen.isEmpty()) {
             throw new BackupException("There is no matching backup below " + Messages.of(directory)
@@ -139,55 +143,63 @@ public record RestoreRun(
     }
 
     /** The account in the manifest, the one that was named, that of the directory around it, or the only one there is. */
-    private String account(BackupSearch.Found f, @Nullable Logins logins) throws BackupException {
+    private String targetAccount(BackupSearch.Found candidate, @Nullable Logins credentials) throws BackupException {
         if (account != null) {
             return account;
         }
-        SortedSet<String> known = logins == null
+        SortedSet<String> known = credentials == null
                 ? new TreeSet<>()
-                : new TreeSet<>(logins.accounts().keySet());
-        if (!f.account().isEmpty() && (f.told() || known.contains(f.account()))) {
-            return f.account();
+                : new TreeSet<>(credentials.accounts().keySet());
+        if (!candidate.account().isEmpty() && (candidate.hasManifest() || known.contains(candidate.account()))) {
+            return candidate.account();
         }
         if (known.size() == 1) {
             return known.first();
         }
         throw new BackupException(Messages.text("""
                 The backup in `%s` does not say which account it belongs to; name the account with
-                `--account`.""", f.backup().directory()));
+                `--account`.""", candidate.backup().directory()));
     }
 
-    private static void twice(List<Wanted> wanted) throws BackupException {
-        var seen = new HashMap<List<String>, Wanted>();
-        for (Wanted w : wanted) {
-            Wanted other = seen.put(List.of(w.account(), w.stream()), w);
+    private static void checkNoDuplicates(List<PendingRestore> restores) throws BackupException {
+        var byStream = new HashMap<List<String>, PendingRestore>();
+        for (PendingRestore pending : restores) {
+            PendingRestore other = byStream.put(List.of(pending.account(), pending.stream()), pending);
             if (other != null) {
                 throw new BackupException(Messages.text(
                         """
                         There are two backups of the stream `%s`, in `%s` and `%s`. Name the directory of one of
-                        them.""", w.stream(), other.backup().directory(), w.backup().directory()));
+                        them.""",
+                        pending.stream(),
+                        other.backup().directory(),
+                        pending.backup().directory()));
             }
         }
     }
 
     /** Collects the reasons against restoring, before anything is changed. */
-    private void refuse(List<Wanted> wanted, Accounts accounts, @Nullable ServerVersion version) throws QueryFault {
-        var sentences = new ArrayList<String>();
-        var asked = new HashSet<String>();
-        var there = new HashSet<List<String>>();
-        for (Wanted w : wanted) {
-            if (asked.add(w.account())) {
-                new StreamLook(accounts.query(w.account())).names().forEach(n -> there.add(List.of(w.account(), n)));
+    private void checkRestorable(List<PendingRestore> restores, Accounts accounts, @Nullable ServerVersion version)
+            throws QueryFault {
+        var refusals = new ArrayList<String>();
+        var listedAccounts = new HashSet<String>();
+        var existingStreams = new HashSet<List<String>>();
+        for (PendingRestore pending : restores) {
+            if (listedAccounts.add(pending.account())) {
+                new StreamInspector(accounts.query(pending.account()))
+                        .streamNames()
+                        .forEach(n -> existingStreams.add(List.of(pending.account(), n)));
             }
-            if (there.contains(List.of(w.account(), w.stream()))) {
-                sentences.add(Messages.text("""
+            if (existingStreams.contains(List.of(pending.account(), pending.stream()))) {
+                refusals.add(Messages.text("""
                         The stream `%s` of `%s` exists already. Delete it first if you want to replace
-                        it.""", w.stream(), w.account()));
+                        it.""", pending.stream(), pending.account()));
             }
-            Optional.ofNullable(version).flatMap(v -> w.backup().refusal(v)).ifPresent(sentences::add);
+            Optional.ofNullable(version)
+                    .flatMap(v -> pending.backup().refusal(v))
+                    .ifPresent(refusals::add);
         }
-        sentences.forEach(s -> console.say("refused: " + s));
-        if (!sentences.isEmpty()) {
+        refusals.forEach(s -> console.say("refused: " + s));
+        if (!refusals.isEmpty()) {
             throw new CommandExitException(ExitCode.REFUSED, null);
         }
     }
@@ -196,77 +208,83 @@ public record RestoreRun(
      * Where a stream remembers which incarnation of its source a message came from, a restored source is a new incarnation,
      * so all of its messages are taken once more, whatever tool restores it.
      */
-    private void takenTwice(List<Wanted> wanted, Accounts accounts, @Nullable ServerVersion version) throws QueryFault {
+    private void warnOfRepeatedSourcing(
+            List<PendingRestore> restores, Accounts accounts, @Nullable ServerVersion version) throws QueryFault {
         if (version == null || !ServerFact.RESTORED_SOURCES_TAKEN_AGAIN.isTrueFor(version)) {
             return;
         }
-        for (String account : wanted.stream().map(Wanted::account).distinct().toList()) {
-            var takers = new ArrayList<>(new StreamLook(accounts.query(account)).takers());
-            List<Wanted> here =
-                    wanted.stream().filter(w -> w.account().equals(account)).toList();
-            here.forEach(w -> takers.add(
-                    new StreamLook.Taker(w.stream(), w.backup().file().sources())));
-            here.forEach(w -> takers.stream()
-                    .filter(t -> t.sources().contains(w.stream()))
+        for (String account :
+                restores.stream().map(PendingRestore::account).distinct().toList()) {
+            var sourcingStreams = new ArrayList<>(new StreamInspector(accounts.query(account)).listStreamSources());
+            List<PendingRestore> inAccount = restores.stream()
+                    .filter(pending -> pending.account().equals(account))
+                    .toList();
+            inAccount.forEach(pending -> sourcingStreams.add(new StreamInspector.StreamSources(
+                    pending.stream(), pending.backup().file().sources())));
+            inAccount.forEach(pending -> sourcingStreams.stream()
+                    .filter(t -> t.sources().contains(pending.stream()))
                     .forEach(t -> console.say(Messages.text("""
                             note: the stream `%s` has `%s` as its source, and on nats-server %s it takes every restored
-                            message of it once more.""", t.stream(), w.stream(), version))));
+                            message of it once more.""", t.stream(), pending.stream(), version))));
         }
     }
 
-    private static @Nullable ServerVersion version(JnatsQuery system) {
+    private static @Nullable ServerVersion oldestServerVersion(JnatsQuery system) {
         return system.doorkeepers().stream()
                 .flatMap(d -> ServerVersion.parse(d.version()).stream())
                 .min(Comparator.naturalOrder())
                 .orElse(null);
     }
 
-    private void restore(Wanted w, Accounts accounts, ReplicaStores stores) throws QueryFault {
-        String name = "the stream " + Messages.of(w.stream()) + " of " + Messages.of(w.account());
+    private void restore(PendingRestore pending, Accounts accounts, ReplicaStores stores) throws QueryFault {
+        String streamTitle = "the stream " + Messages.of(pending.stream()) + " of " + Messages.of(pending.account());
         try {
-            long size = java.nio.file.Files.size(w.backup().archive());
-            var progress = new TransferProgress(console, "restoring " + Messages.plain(w.stream()), size);
-            w.backup().restore(accounts.transfer(w.account()), tags, replicas, progress::more);
+            long size = java.nio.file.Files.size(pending.backup().archive());
+            var progress = new TransferProgress(console, "restoring " + Messages.plain(pending.stream()), size);
+            pending.backup().restore(accounts.transfer(pending.account()), tags, replicas, progress::addBytes);
         } catch (TransferException e) {
-            String why = String.valueOf(e.getMessage());
-            boolean exists = why.contains("/10130 ");
-            console.say((exists ? "refused: " : "stretchc: ") + name + " was not restored: " + why + "."
-                    + (why.contains("/10005 ") ? " Name other servers with `--tag`, or fewer `--replicas`." : ""));
+            String reason = String.valueOf(e.getMessage());
+            boolean exists = reason.contains("/10130 ");
+            console.say((exists ? "refused: " : "stretchc: ") + streamTitle + " was not restored: " + reason + "."
+                    + (reason.contains("/10005 ") ? " Name other servers with `--tag`, or fewer `--replicas`." : ""));
             throw new CommandExitException(exists ? ExitCode.REFUSED : ExitCode.STOPPED, null);
         } catch (IOException e) {
             throw new CommandExitException(
-                    ExitCode.STOPPED, name + " was not restored: its backup can no longer be read.");
+                    ExitCode.STOPPED, streamTitle + " was not restored: its backup can no longer be read.");
         }
-        StreamLook.Info i = settled(w, new StreamLook(accounts.query(w.account())), stores)
+        StreamInspector.Info info = awaitReplicated(
+                        pending, new StreamInspector(accounts.query(pending.account())), stores)
                 .orElseThrow(
                         () -> new CommandExitException(
                                 ExitCode.STOPPED,
-                                name
+                                streamTitle
                                         + " was restored, but does not have all its replicas yet. Check it with `stretchc status`."));
-        var missing = new ConsumerRestore(w.backup());
-        recreateConsumers(missing, accounts.query(w.account()), name);
-        missing.remarks()
-                .forEach(remark ->
-                        console.say(Messages.plain(w.account()) + "/" + Messages.plain(w.stream()) + ": " + remark));
-        int consumers =
-                w.backup().contents().consumers().size() + missing.consumers().size();
-        console.println(Messages.plain(w.account()) + " " + Messages.plain(w.stream()) + ": "
-                + Messages.count(i.state().messages(), "message")
-                + ", last sequence " + i.state().lastSequence() + ", " + Messages.count(consumers, "consumer") + ", "
-                + Messages.count(i.replicas(), "replica")
-                + (i.leader().isEmpty() ? "" : ", led by " + Messages.plain(i.leader())));
+        var missingConsumers = new ConsumerRestore(pending.backup());
+        recreateConsumers(missingConsumers, accounts.query(pending.account()), streamTitle);
+        missingConsumers
+                .remarks()
+                .forEach(remark -> console.say(
+                        Messages.plain(pending.account()) + "/" + Messages.plain(pending.stream()) + ": " + remark));
+        int consumers = pending.backup().contents().consumers().size()
+                + missingConsumers.consumers().size();
+        console.println(Messages.plain(pending.account()) + " " + Messages.plain(pending.stream()) + ": "
+                + Messages.count(info.state().messages(), "message")
+                + ", last sequence " + info.state().lastSequence() + ", " + Messages.count(consumers, "consumer") + ", "
+                + Messages.count(info.replicas(), "replica")
+                + (info.leader().isEmpty() ? "" : ", led by " + Messages.plain(info.leader())));
     }
 
     /** Creates the consumers that the archive lacks. Right after a restore, the first attempts may fail. */
-    private void recreateConsumers(ConsumerRestore missing, ClusterQuery account, String stream) throws QueryFault {
-        if (missing.consumers().isEmpty()) {
+    private void recreateConsumers(ConsumerRestore missingConsumers, ClusterQuery account, String stream)
+            throws QueryFault {
+        if (missingConsumers.consumers().isEmpty()) {
             return;
         }
         long deadline = console.clock().nanos() + CONSUMER_TIMEOUT.toNanos();
-        Optional<String> failure = missing.create(account);
+        Optional<String> failure = missingConsumers.create(account);
         while (failure.isPresent() && console.clock().nanos() < deadline) {
             console.pause(Duration.ofSeconds(1));
-            failure = missing.create(account);
+            failure = missingConsumers.create(account);
         }
         if (failure.isPresent()) {
             throw new CommandExitException(
@@ -277,7 +295,8 @@ public record RestoreRun(
                     them with `nats consumer add`.""",
                             stream,
                             failure.get(),
-                            Messages.shown(missing.backup()
+                            Messages.shown(missingConsumers
+                                    .backup()
                                     .directory()
                                     .resolve(StoredBackup.MANIFEST)
                                     .toString())));
@@ -285,20 +304,22 @@ public record RestoreRun(
     }
 
     /** Waits for the leader, the replicas, the messages that the backup counted, and the consumers. */
-    private Optional<StreamLook.Info> settled(Wanted w, StreamLook look, ReplicaStores stores) throws QueryFault {
-        BackupManifest.State counted = w.backup().file().counts();
-        long consumers = w.backup().contents().consumers().size();
-        long end = console.clock().nanos()
-                + SETTLING.plusSeconds(counted.bytes() / SLOWEST_BYTES_PER_SECOND)
+    private Optional<StreamInspector.Info> awaitReplicated(
+            PendingRestore pending, StreamInspector streamInfos, ReplicaStores stores) throws QueryFault {
+        BackupManifest.State savedState = pending.backup().file().counts();
+        long consumers = pending.backup().contents().consumers().size();
+        long deadline = console.clock().nanos()
+                + REPLICATION_TIMEOUT
+                        .plusSeconds(savedState.bytes() / SLOWEST_BYTES_PER_SECOND)
                         .toNanos();
-        while (console.clock().nanos() < end) {
-            Optional<StreamLook.Info> info = look.info(w.stream());
+        while (console.clock().nanos() < deadline) {
+            Optional<StreamInspector.Info> info = streamInfos.info(pending.stream());
             if (info.isPresent()
-                    && info.get().whole()
+                    && info.get().isFullyReplicated()
                     && info.get().consumers() >= consumers
-                    && info.get().state().lastSequence() >= counted.lastSequence()
-                    && (consumers == 0 || look.consumers(w.stream()) >= consumers)
-                    && hasAllMessagesOnEachReplica(w, info.get().replicas(), stores)) {
+                    && info.get().state().lastSequence() >= savedState.lastSequence()
+                    && (consumers == 0 || streamInfos.countReachableConsumers(pending.stream()) >= consumers)
+                    && hasAllMessagesOnEachReplica(pending, info.get().replicas(), stores)) {
                 return info;
             }
             console.pause(Duration.ofMillis(200));
@@ -307,35 +328,40 @@ public record RestoreRun(
     }
 
     /** A replica that does not report counts as incomplete. If none may be asked, the operator is told so. */
-    private boolean hasAllMessagesOnEachReplica(Wanted w, int replicas, ReplicaStores stores) throws QueryFault {
-        BackupManifest.State counted = w.backup().file().counts();
-        if (counted.messages() == 0 || replicas == 1) {
+    private boolean hasAllMessagesOnEachReplica(PendingRestore pending, int replicas, ReplicaStores stores)
+            throws QueryFault {
+        BackupManifest.State savedState = pending.backup().file().counts();
+        if (savedState.messages() == 0 || replicas == 1) {
             return true;
         }
-        List<Long> lastSequences = stores.lastSequences(w.account(), w.stream());
+        List<Long> lastSequences = stores.lastSequences(pending.account(), pending.stream());
         if (lastSequences.isEmpty()) {
             console.say(Messages.text("""
                     Not checked: whether each replica of `%s` has its messages yet. No server reported the stream to
-                    this user; that needs the system account.""", w.account() + "/" + w.stream()));
+                    this user; that needs the system account.""", pending.account() + "/" + pending.stream()));
             return true;
         }
         return lastSequences.stream()
-                        .filter(last -> last >= counted.lastSequence())
+                        .filter(last -> last >= savedState.lastSequence())
                         .count()
                 >= replicas;
     }
 
-    private static String whole(Wanted w) {
-        BackupManifest.State s = w.backup().file().counts();
-        return (w.account().isEmpty() ? "" : Messages.plain(w.account()) + " ") + Messages.plain(w.stream())
+    private static String describeVerified(PendingRestore pending) {
+        BackupManifest.State savedState = pending.backup().file().counts();
+        return (pending.account().isEmpty() ? "" : Messages.plain(pending.account()) + " ")
+                + Messages.plain(pending.stream())
                 + ": complete, "
-                + Messages.count(s.messages(), "message") + ", last sequence " + s.lastSequence() + ", "
+                + Messages.count(savedState.messages(), "message") + ", last sequence " + savedState.lastSequence()
+                + ", "
                 + Messages.count(
-                        w.backup().contents().consumers().size()
-                                + new ConsumerRestore(w.backup()).consumers().size(),
+                        pending.backup().contents().consumers().size()
+                                + new ConsumerRestore(pending.backup())
+                                        .consumers()
+                                        .size(),
                         "consumer")
                 + ", "
-                + BackupView.size(s.bytes())
-                + w.backup().manifest().map(BackupView::consumerCaveat).orElse("");
+                + BackupView.size(savedState.bytes())
+                + pending.backup().manifest().map(BackupView::consumerCaveat).orElse("");
     }
 }

@@ -11,13 +11,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Up to when the messages of streams are in a backup. */
-public record SavedStreams(SortedMap<StreamId, Saved> newest) {
+public record SavedStreams(SortedMap<StreamId, NewestBackup> newest) {
     /** The newest backup of a stream, with the sequence at which it ends. */
-    public record Saved(Instant made, long last) {}
+    public record NewestBackup(Instant createdAt, long lastSequence) {}
 
     /** Looks for backups below a directory; their archives are not read. */
     public static SavedStreams below(String directory) throws BackupException {
-        var newest = new TreeMap<StreamId, Saved>();
+        var newest = new TreeMap<StreamId, NewestBackup>();
         for (BackupSearch.Found found : BackupSearch.below(directory)) {
             if (found.fault().isEmpty()) {
                 BackupManifest manifest = found.backup().manifest().orElse(null);
@@ -25,8 +25,8 @@ public record SavedStreams(SortedMap<StreamId, Saved> newest) {
                         manifest == null ? found.backup().file().counts() : manifest.state();
                 newest.merge(
                         new StreamId(found.account(), found.stream()),
-                        new Saved(found.made(), state.lastSequence()),
-                        (a, b) -> a.made().isAfter(b.made()) ? a : b);
+                        new NewestBackup(found.made(), state.lastSequence()),
+                        (a, b) -> a.createdAt().isAfter(b.createdAt()) ? a : b);
             }
         }
         return new SavedStreams(newest);
@@ -36,14 +36,14 @@ public record SavedStreams(SortedMap<StreamId, Saved> newest) {
      * The time for each stream in files; the beginning of 1970 without a backup. One that got no message since its backup is
      * saved up to now: `backup` does not save it again.
      */
-    public SortedMap<StreamId, Instant> upTo(ClusterSnapshot seen, Instant now) {
+    public SortedMap<StreamId, Instant> upTo(ClusterSnapshot snapshot, Instant now) {
         var times = new TreeMap<StreamId, Instant>();
-        for (StreamState stream : seen.streams()) {
+        for (StreamState stream : snapshot.streams()) {
             if (stream.config().storage().equals("file")) {
                 StreamId id = StreamId.of(stream);
-                Saved saved = newest.getOrDefault(id, new Saved(Instant.EPOCH, -1));
-                long last = stream.most(StreamState.Copy::lastSequence);
-                times.put(id, saved.last() == last ? now : saved.made());
+                NewestBackup saved = newest.getOrDefault(id, new NewestBackup(Instant.EPOCH, -1));
+                long lastSequence = stream.most(StreamState.Copy::lastSequence);
+                times.put(id, saved.lastSequence() == lastSequence ? now : saved.createdAt());
             }
         }
         return times;

@@ -7,46 +7,47 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** How far a transfer is; the console shows it while it lasts. Used by several threads. */
 final class TransferProgress {
-    private static final int BAR = 24;
+    private static final int BAR_WIDTH = 24;
 
     private final Console console;
-    private final String what;
-    private final long total;
-    private final AtomicLong done = new AtomicLong();
-    private final long begun;
+    private final String activity;
+    private final long totalBytes;
+    private final AtomicLong transferredBytes = new AtomicLong();
+    private final long startNanos;
 
     /**
      * Begins a transfer.
      *
-     * @param total the number of bytes that are expected; 0 when there are none
+     * @param totalBytes the number of bytes that are expected; 0 when there are none
      */
-    TransferProgress(Console console, String what, long total) {
+    TransferProgress(Console console, String activity, long totalBytes) {
         this.console = console;
-        this.begun = console.clock().nanos();
-        this.what = what;
-        this.total = total;
-        console.waits(this::line);
+        this.startNanos = console.clock().nanos();
+        this.activity = activity;
+        this.totalBytes = totalBytes;
+        console.waits(this::currentLine);
     }
 
-    void more(long bytes) {
-        done.addAndGet(bytes);
+    void addBytes(long bytes) {
+        transferredBytes.addAndGet(bytes);
     }
 
-    private String line() {
-        long now = done.get();
-        int full = total <= 0 ? 0 : (int) Math.min(BAR, BAR * now / total);
-        return (console.terminal().err() ? "#".repeat(full) + ".".repeat(BAR - full) + " " : "")
-                + line(what, now, total, console.clock().nanos() - begun);
+    private String currentLine() {
+        long transferred = transferredBytes.get();
+        int filledWidth = totalBytes <= 0 ? 0 : (int) Math.min(BAR_WIDTH, BAR_WIDTH * transferred / totalBytes);
+        return (console.terminal().err() ? "#".repeat(filledWidth) + ".".repeat(BAR_WIDTH - filledWidth) + " " : "")
+                + formatLine(activity, transferred, totalBytes, console.clock().nanos() - startNanos);
     }
 
     /** The text of the progress line. */
-    static String line(String what, long now, long total, long nanos) {
-        double perSecond = now / Math.max(1e-3, nanos / 1e9);
-        long left = Math.max(0, total - now);
-        String eta = total <= 0 || perSecond <= 0
+    static String formatLine(String activity, long transferred, long totalBytes, long elapsedNanos) {
+        double bytesPerSecond = transferred / Math.max(1e-3, elapsedNanos / 1e9);
+        long remaining = Math.max(0, totalBytes - transferred);
+        String eta = totalBytes <= 0 || bytesPerSecond <= 0
                 ? ""
-                : String.format(Locale.ROOT, ", about %.0f s left", Math.ceil(left / perSecond));
-        return what + ": " + BackupView.size(now) + " of " + BackupView.size(Math.max(now, total)) + ", "
-                + BackupView.size((long) perSecond) + "/s" + eta;
+                : String.format(Locale.ROOT, ", about %.0f s left", Math.ceil(remaining / bytesPerSecond));
+        return activity + ": " + BackupView.size(transferred) + " of "
+                + BackupView.size(Math.max(transferred, totalBytes)) + ", " + BackupView.size((long) bytesPerSecond)
+                + "/s" + eta;
     }
 }

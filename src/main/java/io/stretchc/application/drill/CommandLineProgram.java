@@ -6,7 +6,7 @@ import java.util.function.ToIntBiFunction;
 /**
  * This program as a person runs it, so that a drill rehearses the commands that people type during an incident.
  *
- * @param main the class whose {@code main} runs a command line in a process of its own
- * @param here runs a command line in this process and returns its exit code
+ * @param mainClass the class whose {@code main} runs a command line in a process of its own
+ * @param inProcess runs a command line in this process and returns its exit code
  */
-public record CommandLineProgram(Class<?> main, ToIntBiFunction<Console, String[]> here) {}
+public record CommandLineProgram(Class<?> mainClass, ToIntBiFunction<Console, String[]> inProcess) {}

@@ -1,7 +1,7 @@
 package io.stretchc.application.drill;
 
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.drill.report.Applied;
+import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.codec.JournalCodec;
@@ -27,56 +27,56 @@ import java.util.Set;
  * {@code apply} in a process of its own. To prove that an interruption changes nothing, the drill can kill it right after each new {@code call} and {@code done} in its journal and start it again, until it ends by itself.
  */
 final class DrillApply {
-    private static final int MOST_KILLS = 400;
-    private static final long LONGEST_MINUTES = 20;
-    private static final int PLAN_LIMIT = 64 * 1024 * 1024;
+    private static final int MAX_KILLS = 400;
+    private static final long TIMEOUT_MINUTES = 20;
+    private static final int MAX_PLAN_BYTES = 64 * 1024 * 1024;
 
     private final DrillShell shell;
-    private final Path file;
+    private final Path planFile;
     final Plan plan;
-    private final List<String> words;
-    private final Watch watch;
+    private final List<String> arguments;
+    private final Supervisor supervisor;
     private final Path log;
     private int kills;
     private int runs;
 
     /** What a drill does to a run of {@code apply}. */
-    interface Watch {
+    interface Supervisor {
         /** Watches a run until it ends by itself or is killed; returns whether it was killed. */
-        boolean kills(Process process, DrillApply apply) throws DrillException;
+        boolean killIfDue(Process process, DrillApply apply) throws DrillException;
     }
 
     /** Watches nothing. */
-    static final Watch NONE = (process, apply) -> false;
+    static final Supervisor NEVER_KILL = (process, apply) -> false;
 
     /** Kills each run at the first journal line at which none was killed before. */
-    static Watch everyStep() {
-        var seen = new HashSet<Object>();
-        return (process, apply) -> apply.killAtNext(process, seen);
+    static Supervisor killAtEveryStep() {
+        var eventsSeen = new HashSet<Object>();
+        return (process, apply) -> apply.killAtNextJournalEvent(process, eventsSeen);
     }
 
     /** Carries out a plan that was just written, as somebody who read it and knows what was lost. */
-    DrillApply(DrillSession night, Path file, Watch watch) throws DrillException {
-        PlanCodec.Reading.Good made = read(file);
-        this.shell = night.shell();
-        this.file = file;
-        this.plan = made.plan();
-        this.watch = watch;
-        this.log = file.resolveSibling(file.getFileName() + ".log");
-        this.words = new ArrayList<>(List.of("apply", file.toString(), "--topology", night.file()));
-        words.addAll(List.of("--lab", night.lab(), "--approve", made.id(), "--no-copy-stores"));
+    DrillApply(DrillSession session, Path planFile, Supervisor supervisor) throws DrillException {
+        PlanCodec.Reading.Good reading = readPlan(planFile);
+        this.shell = session.shell();
+        this.planFile = planFile;
+        this.plan = reading.plan();
+        this.supervisor = supervisor;
+        this.log = planFile.resolveSibling(planFile.getFileName() + ".log");
+        this.arguments = new ArrayList<>(List.of("apply", planFile.toString(), "--topology", session.topologyPath()));
+        arguments.addAll(List.of("--lab", session.labName(), "--approve", reading.id(), "--no-copy-stores"));
         SiteName lost = plan.scenario().lost();
         if (lost != null) {
-            words.addAll(List.of("--attest-lost", lost.text(), "--reason", "a drill killed it"));
+            arguments.addAll(List.of("--attest-lost", lost.text(), "--reason", "a drill killed it"));
         }
-        if (Files.exists(night.backups())) {
-            words.addAll(List.of("--backups", night.backups().toString()));
+        if (Files.exists(session.backupDirectory())) {
+            arguments.addAll(List.of("--backups", session.backupDirectory().toString()));
         }
     }
 
-    private static PlanCodec.Reading.Good read(Path plan) throws DrillException {
+    private static PlanCodec.Reading.Good readPlan(Path plan) throws DrillException {
         try (InputStream in = Files.newInputStream(plan)) {
-            if (new PlanCodec().read(in, PLAN_LIMIT) instanceof PlanCodec.Reading.Good good) {
+            if (new PlanCodec().read(in, MAX_PLAN_BYTES) instanceof PlanCodec.Reading.Good good) {
                 return good;
             }
         } catch (IOException e) {
@@ -96,38 +96,39 @@ final class DrillApply {
      * @param most how often it may run
      * @param again whether a refusal is acceptable because the plan can be made again
      */
-    DrillShell.Said run(int most, boolean again) throws DrillException {
+    DrillShell.CommandResult run(int most, boolean again) throws DrillException {
         while (true) {
-            DrillShell.Said said = run(again);
+            DrillShell.CommandResult result = run(again);
             runs++;
-            if (said.exit() != ExitCode.STOPPED.number() || runs == most) {
-                return said;
+            if (result.exitCode() != ExitCode.STOPPED.number() || runs == most) {
+                return result;
             }
-            shell.say("apply stopped part-way; running it again: " + said.last());
+            shell.report("apply stopped part-way; running it again: " + result.summary());
         }
     }
 
-    private DrillShell.Said run(boolean again) throws DrillException {
-        shell.say("$ " + DrillShell.typed(words));
-        long begin = System.nanoTime();
+    private DrillShell.CommandResult run(boolean again) throws DrillException {
+        shell.report("$ " + DrillShell.formatCommand(arguments));
+        long startNanos = System.nanoTime();
         while (true) {
-            Process process = shell.start(log, List.of(), words);
-            shell.waits(this::logged, words);
-            if (kills == MOST_KILLS || !watch.kills(process, this)) {
-                int exit = DrillShell.ended(process, "apply", LONGEST_MINUTES);
-                var said = new DrillShell.Said(words, exit, logged(), "");
-                boolean fine = exit == 0 || (again && exit == ExitCode.REFUSED.number());
-                shell.note("apply " + plan.scenario().word(), said, fine, begin);
-                return said;
+            Process process = shell.startProcess(log, List.of(), arguments);
+            shell.showProgress(this::readLog, arguments);
+            if (kills == MAX_KILLS || !supervisor.killIfDue(process, this)) {
+                int exitCode = DrillShell.awaitExit(process, "apply", TIMEOUT_MINUTES);
+                var result = new DrillShell.CommandResult(arguments, exitCode, readLog(), "");
+                boolean fine = exitCode == 0 || (again && exitCode == ExitCode.REFUSED.number());
+                shell.recordStage("apply " + plan.scenario().word(), result, fine, startNanos);
+                return result;
             }
             kills++;
-            shell.say("apply was killed, kill number " + kills);
+            shell.report("apply was killed, kill number " + kills);
         }
     }
 
     /** What its journal says so far. */
     List<Entry> journal() {
-        try (InputStream in = Files.newInputStream(file.resolveSibling(file.getFileName() + ".journal.jsonl"))) {
+        try (InputStream in =
+                Files.newInputStream(planFile.resolveSibling(planFile.getFileName() + ".journal.jsonl"))) {
             return new JournalCodec().read(in) instanceof JournalCodec.Reading.Good good ? good.entries() : List.of();
         } catch (IOException e) {
             return List.of(); // not written yet
@@ -135,7 +136,7 @@ final class DrillApply {
     }
 
     /** When a step was done; empty if it was not. */
-    Optional<Instant> done(StepId step) {
+    Optional<Instant> completionTime(StepId step) {
         return journal().stream()
                 .filter(e -> e instanceof Entry.Done && step.equals(e.step()))
                 .map(Entry::at)
@@ -143,24 +144,26 @@ final class DrillApply {
     }
 
     /** The run as its journal shows it, after so many tries. */
-    Applied applied(int tries) {
-        return applied(journal(), plan.scenario().word(), kills, tries);
+    AppliedPlan summarize(int tries) {
+        return summarize(journal(), plan.scenario().word(), kills, tries);
     }
 
     /**
      * Reads how long steps took. One that several runs executed counts once, with the time of all of them. The time that the
      * last run added says nothing about others that were killed.
      */
-    static Applied applied(List<Entry> journal, String scenario, int kills, int tries) {
-        var steps = new LinkedHashMap<StepId, Applied.StepTime>();
-        long added = -1;
+    static AppliedPlan summarize(List<Entry> journal, String scenario, int kills, int tries) {
+        var steps = new LinkedHashMap<StepId, AppliedPlan.StepTime>();
+        long addedMillis = -1;
         for (Entry entry : journal) {
             if (entry instanceof Entry.Done done) {
-                var step = new Applied.StepTime(done.step().text(), done.millis(), JsonResult.word(done.how()));
+                var step = new AppliedPlan.StepTime(done.step().text(), done.millis(), JsonResult.word(done.how()));
                 steps.merge(
-                        done.step(), step, (x, y) -> new Applied.StepTime(x.step(), x.millis() + y.millis(), x.how()));
+                        done.step(),
+                        step,
+                        (x, y) -> new AppliedPlan.StepTime(x.step(), x.millis() + y.millis(), x.completion()));
             } else if (entry instanceof Entry.Finished finished) {
-                added = finished.addedMillis();
+                addedMillis = finished.addedMillis();
             }
         }
         long millis = journal.isEmpty()
@@ -169,15 +172,16 @@ final class DrillApply {
                                 journal.get(0).at(),
                                 journal.get(journal.size() - 1).at())
                         .toMillis();
-        return new Applied(scenario, millis, kills == 0 ? added : -1, kills, tries, List.copyOf(steps.values()));
+        return new AppliedPlan(
+                scenario, millis, kills == 0 ? addedMillis : -1, kills, tries, List.copyOf(steps.values()));
     }
 
     /** Kills the process at the first call or result at which it was not killed before; returns whether it did. */
-    private boolean killAtNext(Process process, Set<Object> seen) throws DrillException {
+    private boolean killAtNextJournalEvent(Process process, Set<Object> eventsSeen) throws DrillException {
         while (process.isAlive()) {
-            if (!seen.containsAll(moments())) {
+            if (!eventsSeen.containsAll(journalEvents())) {
                 kill(process);
-                seen.addAll(moments());
+                eventsSeen.addAll(journalEvents());
                 return true;
             }
             DrillShell.pause(5);
@@ -185,7 +189,7 @@ final class DrillApply {
         return false;
     }
 
-    private List<List<Object>> moments() {
+    private List<List<Object>> journalEvents() {
         return journal().stream()
                 .filter(e -> e instanceof Entry.Call || e instanceof Entry.Done)
                 .map(e -> List.<Object>of(e.getClass(), String.valueOf(e.step())))
@@ -194,10 +198,10 @@ final class DrillApply {
 
     static void kill(Process process) throws DrillException {
         process.destroyForcibly();
-        DrillShell.ended(process, "apply", LONGEST_MINUTES);
+        DrillShell.awaitExit(process, "apply", TIMEOUT_MINUTES);
     }
 
-    private String logged() {
+    private String readLog() {
         try {
             return Files.readString(log, StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -20,23 +20,25 @@ import java.util.List;
  * certification authority (CA) of its own. They are made by the keytool of the Java runtime.
  */
 record DrillCertificates(Path directory) {
-    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final Duration KEYTOOL_TIMEOUT = Duration.ofMinutes(1);
     private static final String PASSWORD = "only-for-this-drill";
 
     /** It is valid for much longer than a drill, since `verify` warns of certificates that end within 7 days. */
-    private static final String MAKE = "-genkeypair -alias drill -keyalg EC -groupname secp256r1 -validity 30"
-            + " -dname CN=127.0.0.1 -ext san=ip:127.0.0.1 -storetype PKCS12 -storepass " + PASSWORD + " -keystore";
+    private static final String KEYTOOL_ARGUMENTS =
+            "-genkeypair -alias drill -keyalg EC -groupname secp256r1 -validity 30"
+                    + " -dname CN=127.0.0.1 -ext san=ip:127.0.0.1 -storetype PKCS12 -storepass " + PASSWORD
+                    + " -keystore";
 
     /** Makes these certificates, and a file that contains all of them. */
-    void make(String... names) throws DrillException {
+    void generate(String... names) throws DrillException {
         try {
             Files.createDirectories(directory, OwnerOnly.directory());
-            var all = new StringBuilder();
+            var bundleText = new StringBuilder();
             for (String name : names) {
-                makeOne(name);
-                all.append(Files.readString(certificate(name)));
+                generateOne(name);
+                bundleText.append(Files.readString(certificate(name)));
             }
-            Files.writeString(all(), all);
+            Files.writeString(bundle(), bundleText);
         } catch (IOException | GeneralSecurityException e) {
             throw new DrillException("The certificates of the drill cannot be made: " + e.getMessage() + ".");
         }
@@ -51,33 +53,36 @@ record DrillCertificates(Path directory) {
     }
 
     /** All certificates, in one file. */
-    Path all() {
+    Path bundle() {
         return directory.resolve("all.crt");
     }
 
-    private void makeOne(String name) throws IOException, GeneralSecurityException, DrillException {
-        Path store = directory.resolve(name + ".p12");
-        Files.deleteIfExists(store); // of a drill that was killed
-        var line = new ArrayList<>(List.of(
+    private void generateOne(String name) throws IOException, GeneralSecurityException, DrillException {
+        Path keyStoreFile = directory.resolve(name + ".p12");
+        Files.deleteIfExists(keyStoreFile); // of a drill that was killed
+        var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
-        line.addAll(List.of(MAKE.split(" ", -1)));
-        line.add(store.toString());
-        ProcessResult result = ProcessRunner.run(LIMIT, line.toArray(String[]::new));
+        command.addAll(List.of(KEYTOOL_ARGUMENTS.split(" ", -1)));
+        command.add(keyStoreFile.toString());
+        ProcessResult result = ProcessRunner.run(KEYTOOL_TIMEOUT, command.toArray(String[]::new));
         if (!result.ok()) {
             throw new DrillException("The certificates of the drill cannot be made. keytool says: " + result.reason());
         }
-        KeyStore keys = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(store)) {
-            keys.load(in, PASSWORD.toCharArray());
+        KeyStore keyStore = KeyStore.getInstance("PKCS12");
+        try (InputStream in = Files.newInputStream(keyStoreFile)) {
+            keyStore.load(in, PASSWORD.toCharArray());
         }
-        Files.delete(store);
-        write(certificate(name), "CERTIFICATE", keys.getCertificate("drill").getEncoded());
-        Key secret = keys.getKey("drill", PASSWORD.toCharArray());
-        write(key(name), "PRIVATE KEY", secret.getEncoded());
+        Files.delete(keyStoreFile);
+        writePem(
+                certificate(name),
+                "CERTIFICATE",
+                keyStore.getCertificate("drill").getEncoded());
+        Key privateKey = keyStore.getKey("drill", PASSWORD.toCharArray());
+        writePem(key(name), "PRIVATE KEY", privateKey.getEncoded());
     }
 
-    private static void write(Path file, String what, byte[] content) throws IOException {
+    private static void writePem(Path file, String label, byte[] content) throws IOException {
         String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-        Files.writeString(file, "-----BEGIN " + what + "-----\n" + lines + "\n-----END " + what + "-----\n");
+        Files.writeString(file, "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n");
     }
 }

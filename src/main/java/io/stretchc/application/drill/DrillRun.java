@@ -29,15 +29,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs drills, each from starting its lab to removing it.
  *
- * @param file the topology file, as a user would name it
- * @param asked the release to run; null for the declared one
+ * @param topologyFile the topology file, as a user would name it
+ * @param requestedVersion the release to run; null for the declared one
  */
 public record DrillRun(
         Console console,
         CommandLineProgram program,
         DrillRequest options,
-        String file,
-        @Nullable ServerVersion asked) {
+        String topologyFile,
+        @Nullable ServerVersion requestedVersion) {
     /**
      * Runs a drill and writes its files.
      *
@@ -48,62 +48,73 @@ public record DrillRun(
     }
 
     /** Runs the nights of these seeds, each with a directory of its own in this one. */
-    public List<DrillReport> nights(long first, int count, Path directory) {
-        ResolvedTopology topology = TopologyLoader.read(console, file, asked);
+    public List<DrillReport> nights(long firstSeed, int count, Path directory) {
+        ResolvedTopology topology = TopologyLoader.read(console, topologyFile, requestedVersion);
         var reports = new ArrayList<DrillReport>();
-        for (long seed = first; seed < first + count; seed++) {
-            RandomDrill night = RandomDrill.of(topology, seed);
-            DrillRequest chosen = options.losing(night.lost().text(), night.rate());
-            reports.add(new DrillRun(console, program, chosen, file, asked)
-                    .run("night " + seed, RandomDrillScript.of(night), directory.resolve("night-" + seed)));
+        for (long seed = firstSeed; seed < firstSeed + count; seed++) {
+            RandomDrill drill = RandomDrill.of(topology, seed);
+            DrillRequest drillOptions =
+                    options.withLossAndRate(drill.lostScope().text(), drill.rate());
+            reports.add(new DrillRun(console, program, drillOptions, topologyFile, requestedVersion)
+                    .run("night " + seed, RandomDrillScript.of(drill), directory.resolve("night-" + seed)));
         }
         return reports;
     }
 
     private DrillReport run(String scenario, DrillScript script, @Nullable Path directory) {
         var shell = new DrillShell(console, program);
-        ResolvedTopology topology = TopologyLoader.read(console, file, asked);
+        ResolvedTopology topology = TopologyLoader.read(console, topologyFile, requestedVersion);
         ServerVersion version = topology.backbone().version();
         if (version == null) {
             throw new CommandExitException(
                     ExitCode.INVALID, "the topology does not declare a nats-server version; give --server-version.");
         }
-        if (options.to() != null) {
-            ServerVersion declared =
-                    TopologyLoader.read(console, options.to(), null).backbone().version();
+        if (options.targetTopology() != null) {
+            ServerVersion declared = TopologyLoader.read(console, options.targetTopology(), null)
+                    .backbone()
+                    .version();
             if (declared != null && !declared.equals(version)) {
-                shell.say("all servers stay on nats-server " + version
+                shell.report("all servers stay on nats-server " + version
                         + ": this drill does not change the release, although "
-                        + Messages.of(options.to()) + " declares " + declared + ". An upgrade, to "
-                        + KnownReleases.newest() + ", is another drill: stretchc drill " + ShownWord.of(file)
+                        + Messages.of(options.targetTopology()) + " declares " + declared + ". An upgrade, to "
+                        + KnownReleases.newest() + ", is another drill: stretchc drill " + ShownWord.of(topologyFile)
                         + " --scenario upgrade");
             }
         }
-        DrillStage stage = DrillStage.of(topology, options.lost())
+        DrillTarget target = DrillTarget.of(topology, options.lostSite())
                 .orElseThrow(() -> new CommandExitException(
                         ExitCode.INVALID,
-                        "the topology has no site " + (options.lost() == null ? "" : options.lost() + " ")
+                        "the topology has no site " + (options.lostSite() == null ? "" : options.lostSite() + " ")
                                 + "that can be lost while another one stays; name a site with --lost."));
-        Path out = directory == null ? Path.of("drill-" + version + "-" + scenario) : directory;
+        Path outputDirectory = directory == null ? Path.of("drill-" + version + "-" + scenario) : directory;
         try {
-            Files.createDirectories(out);
-            clear(out);
-            Path place = out.toAbsolutePath().normalize();
+            Files.createDirectories(outputDirectory);
+            deleteEarlierResults(outputDirectory);
+            Path absoluteDirectory = outputDirectory.toAbsolutePath().normalize();
             String lab = "drill-" + topology.backbone().name() + "-" + version;
-            var declared = new DrillTopology(console, file, place);
+            var declared = new DrillTopology(console, topologyFile, absoluteDirectory);
             return run(
-                    new DrillSession(console, options, declared, topology, stage, place, lab, shell, new DrillRecord()),
+                    new DrillSession(
+                            console,
+                            options,
+                            declared,
+                            topology,
+                            target,
+                            absoluteDirectory,
+                            lab,
+                            shell,
+                            new DrillResults()),
                     scenario,
                     script);
         } catch (IOException e) {
-            throw CommandExitException.unwritten(out, e);
+            throw CommandExitException.unwritten(outputDirectory, e);
         }
     }
 
     /** Deletes what an earlier drill left in the directory, which would be mistaken for results of this one. */
-    private static void clear(Path out) throws IOException {
-        for (String old : List.of("ledger.jsonl", "*.journal.jsonl", "*.log", "*plan.yaml")) {
-            try (DirectoryStream<Path> found = Files.newDirectoryStream(out, old)) {
+    private static void deleteEarlierResults(Path directory) throws IOException {
+        for (String glob : List.of("ledger.jsonl", "*.journal.jsonl", "*.log", "*plan.yaml")) {
+            try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, glob)) {
                 for (Path path : found) {
                     Files.delete(path);
                 }
@@ -111,36 +122,36 @@ public record DrillRun(
         }
     }
 
-    private DrillReport run(DrillSession night, String scenario, DrillScript script) throws IOException {
-        DrillShell shell = night.shell();
-        List<String> down = List.of("lab", "down", "--lab", night.lab());
+    private DrillReport run(DrillSession session, String scenario, DrillScript script) throws IOException {
+        DrillShell shell = session.shell();
+        List<String> labDown = List.of("lab", "down", "--lab", session.labName());
         var interrupted = new AtomicBoolean();
         var onExit = new OnExit(
                 () -> { // after Ctrl-C, nothing that the drill started goes on
                     interrupted.set(true);
-                    shell.endAll();
-                    if (!options.keep()) {
-                        shell.quietly(down);
+                    shell.killChildren();
+                    if (!options.keepLab()) {
+                        shell.runUnrecorded(labDown);
                     }
                 });
         try {
-            night.hold(script);
+            session.run(script);
         } catch (DrillException e) {
-            night.record().fault(e.getMessage(), e.broken);
-            shell.say("stopped: " + e.getMessage());
+            session.results().fault(e.getMessage(), e.broken);
+            shell.report("stopped: " + e.getMessage());
         } finally {
-            shell.endAll();
-            if (!options.keep() && !interrupted.get()) {
-                shell.run("end", List.of(0), down);
+            shell.killChildren();
+            if (!options.keepLab() && !interrupted.get()) {
+                shell.run("end", List.of(0), labDown);
             }
             onExit.closeOrAwait(Duration.ofSeconds(30));
         }
-        DrillReport report = night.record().report(night, scenario, script.about(night.stage()));
-        Path out = night.out();
-        Files.writeString(out.resolve("report.html"), HtmlDrill.render(report, Resources.page("drill")));
-        Files.writeString(out.resolve("drill.json"), DrillView.json(report));
-        Files.writeString(out.resolve("junit.xml"), DrillJunit.render(List.of(report)));
-        shell.say(report.outcome().title() + "; the report is " + out.resolve("report.html"));
+        DrillReport report = session.results().report(session, scenario, script.subtitle(session.target()));
+        Path outputDirectory = session.outputDirectory();
+        Files.writeString(outputDirectory.resolve("report.html"), HtmlDrill.render(report, Resources.page("drill")));
+        Files.writeString(outputDirectory.resolve("drill.json"), DrillView.json(report));
+        Files.writeString(outputDirectory.resolve("junit.xml"), DrillJunit.render(List.of(report)));
+        shell.report(report.outcome().title() + "; the report is " + outputDirectory.resolve("report.html"));
         return report;
     }
 }

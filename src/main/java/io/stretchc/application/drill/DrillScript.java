@@ -9,32 +9,32 @@ import org.jspecify.annotations.Nullable;
  */
 interface DrillScript {
     /** A few words that follow the scenario's name in titles, such as {@code without us}. */
-    String about(DrillStage stage);
+    String subtitle(DrillTarget target);
 
     /** The change of the topology with which the lab starts; null for none. */
-    default @Nullable TopologyChange draft() {
+    default @Nullable TopologyChange initialChange() {
         return null;
     }
 
     /** Changes the topology before the lab starts, if the drill needs that. */
-    default void prepare(DrillSession night) throws DrillException {
-        if (draft() != null) {
-            night.change(draft());
+    default void prepare(DrillSession session) throws DrillException {
+        if (initialChange() != null) {
+            session.changeTopology(initialChange());
         }
     }
 
     /** Creates the streams that the drill needs besides those of the load; returns the names of those to load. */
-    default List<String> streams(DrillStreams all) throws DrillException {
-        return all.create(false);
+    default List<String> createStreams(DrillStreams streams) throws DrillException {
+        return streams.create(false);
     }
 
     /** The streams that the load makes by itself, as {@code lab load --streams} names them. */
-    default String kinds() {
+    default String loadStreamKinds() {
         return "r3,kv,wq";
     }
 
-    void play(DrillSession night) throws DrillException;
+    void run(DrillSession session) throws DrillException;
 
     /** Checks what only shows when nothing is sent any more. */
-    default void loadEnded(DrillSession night) throws DrillException {}
+    default void verifyAfterLoad(DrillSession session) throws DrillException {}
 }

@@ -8,8 +8,8 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.drill.codec.CommandOutput;
 import io.stretchc.drill.random.TopologyChange;
-import io.stretchc.drill.report.AuditFacts;
-import io.stretchc.drill.report.Mark;
+import io.stretchc.drill.report.AuditOutput;
+import io.stretchc.drill.report.Milestone;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.codec.LedgerCodec;
 import io.stretchc.lab.ledger.AuditReport;
@@ -44,45 +44,45 @@ import java.util.stream.Stream;
 /**
  * A drill in its lab: the actions that a drill script can take, each of which is recorded.
  *
- * @param declared the topology file, which scripts can change
+ * @param topologyFile the topology file, which scripts can change
  * @param topology the topology that the drill begins with
- * @param out the directory for the drill's files
- * @param lab the name of the lab
+ * @param outputDirectory the directory for the drill's files
+ * @param labName the name of the lab
  */
 record DrillSession(
         Console console,
         DrillRequest options,
-        DrillTopology declared,
+        DrillTopology topologyFile,
         ResolvedTopology topology,
-        DrillStage stage,
-        Path out,
-        String lab,
+        DrillTarget target,
+        Path outputDirectory,
+        String labName,
         DrillShell shell,
-        DrillRecord record) {
-    static final long AFTER_MILLIS = 3000;
+        DrillResults results) {
+    static final long HOLD_MILLIS = 3000;
 
     private static final long WARM_UP_MILLIS = 4000;
-    private static final String ALL_CURRENT = "IV203";
-    private static final String LEADERS_AT_HOME = "IV208";
-    private static final int TRIES = 4;
-    private static final long WHOLE_AGAIN_SECONDS = 180;
-    private static final int SETTLE_SECONDS = 60;
+    private static final String REPLICAS_CURRENT_INVARIANT = "IV203";
+    private static final String PREFERRED_LEADERS_INVARIANT = "IV208";
+    private static final int MAX_APPLY_ATTEMPTS = 4;
+    private static final long PLAN_RETRY_SECONDS = 180;
+    private static final int VERIFY_RETRY_SECONDS = 60;
 
     /** Runs the whole drill: starts the lab and the load, plays the script, and checks the end state. */
-    void hold(DrillScript script) throws DrillException {
+    void run(DrillScript script) throws DrillException {
         script.prepare(this);
-        up();
-        Process running = load(script.streams(streams()), script.kinds());
-        script.play(this);
-        boolean behind = verify(true);
-        DrillShell.pause(AFTER_MILLIS);
-        running.destroy(); // SIGTERM, upon which the load ends properly
-        DrillShell.ended(running, "lab load", 3);
-        mark(Mark.Kind.ENDED);
-        if (behind) {
+        startLab();
+        Process loadProcess = startLoad(script.createStreams(streams()), script.loadStreamKinds());
+        script.run(this);
+        boolean replicasLagged = verify(true);
+        DrillShell.pause(HOLD_MILLIS);
+        loadProcess.destroy(); // SIGTERM, upon which the load ends properly
+        DrillShell.awaitExit(loadProcess, "lab load", 3);
+        mark(Milestone.Kind.LOAD_ENDED);
+        if (replicasLagged) {
             verify(false);
         }
-        script.loadEnded(this);
+        script.verifyAfterLoad(this);
         audit();
     }
 
@@ -91,13 +91,13 @@ record DrillSession(
     }
 
     /** The topology file as it is now, as a user would name it. */
-    String file() {
-        return declared.file();
+    String topologyPath() {
+        return topologyFile.file();
     }
 
     /** The directory for backups, if the drill makes any. */
-    Path backups() {
-        return out.resolve("backups");
+    Path backupDirectory() {
+        return outputDirectory.resolve("backups");
     }
 
     DrillStreams streams() {
@@ -106,14 +106,14 @@ record DrillSession(
 
     /** Logs in to the servers that the lab has now. */
     DrillCluster cluster() throws DrillException {
-        LabState state = state();
+        LabState state = labState();
         return new DrillCluster(this, Labs.logins(state, state.backbone()));
     }
 
     /** Writes a topology with a change in the lost site, and uses it from now on. */
-    void change(TopologyChange change) throws DrillException {
-        if (!declared.edit(d -> d.change(change, stage.lost().text()))) {
-            throw new DrillException("All servers of " + Messages.of(stage.lost())
+    void changeTopology(TopologyChange change) throws DrillException {
+        if (!topologyFile.edit(d -> d.change(change, target.site().text()))) {
+            throw new DrillException("All servers of " + Messages.of(target.site())
                     + " have the same tags, so no two can exchange them. Name another site with `--lost`.");
         }
     }
@@ -124,13 +124,13 @@ record DrillSession(
     }
 
     /** Lets clients write for some seconds, and then records how the night begins. */
-    void begin(Mark.Kind kind) throws DrillException {
+    void warmUpAndMark(Milestone.Kind kind) throws DrillException {
         warmUp();
         mark(kind);
     }
 
-    void mark(Mark.Kind kind) {
-        record.mark(kind, Instant.now());
+    void mark(Milestone.Kind kind) {
+        results.mark(kind, Instant.now());
     }
 
     /**
@@ -139,87 +139,93 @@ record DrillSession(
      * @param before the cluster before the loss
      * @param disks whether their disks are lost too
      */
-    void lost(ClusterSnapshot before, List<ServerName> gone, boolean disks) throws DrillException {
+    void recordServerLoss(ClusterSnapshot before, List<ServerName> lostServers, boolean disks) throws DrillException {
         Instant at = Instant.now();
-        record.lost(before, look(), gone, disks, at);
+        results.recordServerLoss(before, observe(), lostServers, disks, at);
     }
 
     /** Reads the current state of the lab. */
-    LabState state() throws DrillException {
+    LabState labState() throws DrillException {
         try {
-            return Labs.of(console.environment()).select(lab);
+            return Labs.of(console.environment()).select(labName);
         } catch (LocalServerException e) {
             throw new DrillException(e.getMessage());
         }
     }
 
     /** Observes the cluster once. */
-    ClusterSnapshot look() throws DrillException {
+    ClusterSnapshot observe() throws DrillException {
         try {
-            return cluster().look();
+            return cluster().observe();
         } catch (QueryFault e) {
             throw new DrillException("The cluster cannot be observed: " + e.getMessage());
         }
     }
 
     /** The words of a command about the topology in this lab: the command with its arguments, and options. */
-    List<String> words(List<String> command, String... options) {
-        return all(command, List.of(file(), "--lab", lab), options);
+    List<String> commandLine(List<String> command, String... options) {
+        return concat(command, List.of(topologyPath(), "--lab", labName), options);
     }
 
     /** Runs a command about servers of the lab. */
-    void lab(String name, String action, String... words) throws DrillException {
-        shell.must(name, all(List.of("lab", action), List.of(words), "--lab", lab));
+    void runLabCommand(String name, String action, String... arguments) throws DrillException {
+        shell.runOrFail(name, concat(List.of("lab", action), List.of(arguments), "--lab", labName));
     }
 
-    private static List<String> all(List<String> first, List<String> then, String... last) {
+    private static List<String> concat(List<String> first, List<String> then, String... last) {
         return Stream.of(first, then, List.of(last)).flatMap(List::stream).toList();
     }
 
-    private void up() throws DrillException {
-        var words = new ArrayList<>(List.of("lab", "up", file(), "--name", lab));
-        words.addAll(List.of("--server-version", version().toString()));
-        if (options.ports() != null) {
-            words.addAll(List.of("--ports", options.ports().toString()));
+    private void startLab() throws DrillException {
+        var arguments = new ArrayList<>(List.of("lab", "up", topologyPath(), "--name", labName));
+        arguments.addAll(List.of("--server-version", version().toString()));
+        if (options.firstPort() != null) {
+            arguments.addAll(List.of("--ports", options.firstPort().toString()));
         }
-        if (options.networks()) {
-            words.add("--netns");
+        if (options.useNamespaces()) {
+            arguments.add("--netns");
         }
         if (options.distance() != null) {
-            words.addAll(List.of(options.distance().toString().split(" ", -1)));
+            arguments.addAll(List.of(options.distance().toString().split(" ", -1)));
         }
-        shell.must("lab", words);
+        shell.runOrFail("lab", arguments);
     }
 
     /** Starts the load, and waits until every stream has taken a message. */
-    private Process load(List<String> streams, String kinds) throws DrillException {
-        var words = new ArrayList<>(words(List.of("lab", "load"), "--for", "6h", "--streams", kinds));
-        words.addAll(List.of("--rate", String.valueOf(options.rate()), "--ledger", ledger().toString()));
-        stage.tags().forEach(t -> words.addAll(List.of("--tag", t)));
-        streams.forEach(s -> words.addAll(List.of("--stream", s)));
-        stage.account().ifPresent(a -> words.addAll(List.of("--account", a)));
-        shell.say("$ " + DrillShell.typed(words) + " &");
-        shell.note("load", new DrillShell.Said(words, 0, "", ""), true, System.nanoTime());
-        Process running = shell.start(out.resolve("load.log"), state().amongClients(), words);
+    private Process startLoad(List<String> streams, String kinds) throws DrillException {
+        var arguments = new ArrayList<>(commandLine(List.of("lab", "load"), "--for", "6h", "--streams", kinds));
+        arguments.addAll(List.of(
+                "--rate",
+                String.valueOf(options.rate()),
+                "--ledger",
+                ledgerFile().toString()));
+        target.minorityElsewhereTags().forEach(t -> arguments.addAll(List.of("--tag", t)));
+        streams.forEach(s -> arguments.addAll(List.of("--stream", s)));
+        target.account().ifPresent(a -> arguments.addAll(List.of("--account", a)));
+        shell.report("$ " + DrillShell.formatCommand(arguments) + " &");
+        shell.recordStage("load", new DrillShell.CommandResult(arguments, 0, "", ""), true, System.nanoTime());
+        Process loadProcess = shell.startProcess(
+                outputDirectory.resolve("load.log"), labState().clientCommandPrefix(), arguments);
         DrillShell.await(() -> {
-            if (!running.isAlive()) {
+            if (!loadProcess.isAlive()) {
                 throw new DrillException(
-                        "`lab load` ended with exit code " + running.exitValue() + "; load.log says why.");
+                        "`lab load` ended with exit code " + loadProcess.exitValue() + "; load.log says why.");
             }
-            boolean taken = load().filter(v -> v.streams(0, 0).stream().allMatch(s -> s.acked() > 0))
+            boolean allAcknowledged = readClientView()
+                    .filter(v -> v.streams(0, 0).stream().allMatch(s -> s.acked() > 0))
                     .isPresent();
-            return taken ? "" : "the load did not get an ack from every stream; load.log says more";
+            return allAcknowledged ? "" : "the load did not get an ack from every stream; load.log says more";
         });
-        return running;
+        return loadProcess;
     }
 
-    private Path ledger() {
-        return out.resolve("ledger.jsonl");
+    private Path ledgerFile() {
+        return outputDirectory.resolve("ledger.jsonl");
     }
 
     /** The load as its clients saw it so far; empty before it begins. */
-    Optional<ClientView> load() {
-        try (InputStream in = Files.newInputStream(ledger())) {
+    Optional<ClientView> readClientView() {
+        try (InputStream in = Files.newInputStream(ledgerFile())) {
             return Optional.of(new ClientView(new LedgerCodec().read(in)));
         } catch (IOException | LedgerException e) {
             return Optional.empty();
@@ -227,80 +233,84 @@ record DrillSession(
     }
 
     /** Moves every leader that has a healthy replica in the site into the site. */
-    void gather() throws DrillException {
-        shell.say("moving the leaders to " + stage.lost());
-        long begin = System.nanoTime();
-        String wanting = cluster().gather();
+    void moveLeadersIntoSite() throws DrillException {
+        shell.report("moving the leaders to " + target.site());
+        long startNanos = System.nanoTime();
+        String elsewhere = cluster().moveLeadersIntoSite();
         String text =
-                wanting.isEmpty() ? "all leaders that can be in the site are there" : "still elsewhere: " + wanting;
-        shell.say(text);
-        shell.note("leaders into the site", DrillShell.Said.of(text), wanting.isEmpty(), begin);
+                elsewhere.isEmpty() ? "all leaders that can be in the site are there" : "still elsewhere: " + elsewhere;
+        shell.report(text);
+        shell.recordStage(
+                "leaders into the site", DrillShell.CommandResult.ofAction(text), elsewhere.isEmpty(), startNanos);
     }
 
     /** Kills the site and waits until its loss is observed. */
     void killSite() throws DrillException {
-        mark(Mark.Kind.KILLED);
-        lab("loss", "kill", stage.lost().text());
-        long begin = System.nanoTime();
+        mark(Milestone.Kind.KILLED);
+        runLabCommand("loss", "kill", target.site().text());
+        long startNanos = System.nanoTime();
         cluster().awaitLoss();
-        mark(Mark.Kind.DETECTED);
-        var said = DrillShell.Said.of("no server of the site answers or is named as leader");
-        shell.note("detection", said, true, begin);
+        mark(Milestone.Kind.DETECTED);
+        var result = DrillShell.CommandResult.ofAction("no server of the site answers or is named as leader");
+        shell.recordStage("detection", result, true, startNanos);
     }
 
     /**
      * Carries out the plan of a change, or the one for the time after a loss.
      *
-     * @param words the words after {@code plan}
+     * @param arguments the words after {@code plan}
      * @return whether there was one; otherwise it was refused, as this version must
      */
-    boolean planned(String... words) throws DrillException {
-        return carriedOut(List.of(words), Mark.Kind.PLANNED, Mark.Kind.APPLIED);
+    boolean planAndApply(String... arguments) throws DrillException {
+        return planAndApplyWithRetries(List.of(arguments), Milestone.Kind.PLANNED, Milestone.Kind.APPLIED);
     }
 
     /** Carries out the plan for the way back. */
-    void back(String... words) throws DrillException {
-        carriedOut(List.of(words), Mark.Kind.BACK_PLANNED, Mark.Kind.BACK);
+    void planAndApplyFailback(String... arguments) throws DrillException {
+        planAndApplyWithRetries(List.of(arguments), Milestone.Kind.FAILBACK_PLANNED, Milestone.Kind.FAILBACK_APPLIED);
     }
 
     /** Moves streams and leaders home, if anything is elsewhere. */
-    void home() throws DrillException {
-        if (due("home")) {
-            back("home");
+    void restorePlacement() throws DrillException {
+        if (hasWorkFor("home")) {
+            planAndApplyFailback("home");
         }
     }
 
     /** Plans and applies. A cluster under load can make a plan stale before it is applied; then the plan is made again, as a person would do. */
-    private boolean carriedOut(List<String> words, Mark.Kind planned, Mark.Kind done) throws DrillException {
+    private boolean planAndApplyWithRetries(List<String> arguments, Milestone.Kind planned, Milestone.Kind done)
+            throws DrillException {
         int runs = 0;
         for (int i = 1; ; i++) {
-            Path file = out.resolve(record.nextPlan() + "-" + words.get(0) + "-plan.yaml");
-            boolean made = plan(words, file);
+            Path file = outputDirectory.resolve(results.nextPlanNumber() + "-" + arguments.get(0) + "-plan.yaml");
+            boolean made = createPlan(arguments, file);
             Instant ready = Instant.now();
             if (!made) {
-                record.mark(planned, ready);
+                results.mark(planned, ready);
                 return false;
             }
-            var apply = new DrillApply(this, file, options.killApply() ? DrillApply.everyStep() : DrillApply.NONE);
+            var apply = new DrillApply(
+                    this, file, options.killApply() ? DrillApply.killAtEveryStep() : DrillApply.NEVER_KILL);
             Plan plan = apply.plan;
-            record.first(plan);
+            results.recordFirstPlan(plan);
             if (plan.scenario().recovers()) {
-                record.lossReport(plan);
+                results.recordLossReport(plan);
             }
-            DrillShell.Said said = apply.run(TRIES, i < TRIES);
+            DrillShell.CommandResult result = apply.run(MAX_APPLY_ATTEMPTS, i < MAX_APPLY_ATTEMPTS);
             runs += apply.runs();
-            if (said.exit() == ExitCode.REFUSED.number() && i < TRIES) {
-                shell.say("the plan is stale: making it again");
+            if (result.exitCode() == ExitCode.REFUSED.number() && i < MAX_APPLY_ATTEMPTS) {
+                shell.report("the plan is stale: making it again");
                 continue;
             }
-            record.mark(planned, ready);
-            record.applied.add(apply.applied(runs));
-            html(file);
-            if (planned == Mark.Kind.PLANNED) {
-                apply.done(new StepId("await-leader")).ifPresent(at -> record.mark(Mark.Kind.META_LEADER, at));
+            results.mark(planned, ready);
+            results.appliedPlans.add(apply.summarize(runs));
+            writePlanPage(file);
+            if (planned == Milestone.Kind.PLANNED) {
+                apply.completionTime(new StepId("await-leader"))
+                        .ifPresent(at -> results.mark(Milestone.Kind.META_LEADER_ELECTED, at));
             }
-            if (said.exit() != 0) {
-                throw said.fault(said.exit() == ExitCode.DIFFERENT.number());
+            if (result.exitCode() != 0) {
+                throw result.fault(result.exitCode() == ExitCode.DIFFERENT.number());
             }
             mark(done);
             return true;
@@ -308,30 +318,32 @@ record DrillSession(
     }
 
     /** Makes a plan; returns whether it did, or this version must refuse it. */
-    private boolean plan(List<String> words, Path to) throws DrillException {
-        List<Integer> may = List.of(0, ExitCode.REFUSED.number());
-        List<String> line = words(all(List.of("plan"), words), "-o", to.toString());
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(WHOLE_AGAIN_SECONDS);
+    private boolean createPlan(List<String> arguments, Path to) throws DrillException {
+        List<Integer> expectedExitCodes = List.of(0, ExitCode.REFUSED.number());
+        List<String> command = commandLine(concat(List.of("plan"), arguments), "-o", to.toString());
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PLAN_RETRY_SECONDS);
         while (true) {
-            DrillShell.Said said = shell.run("plan " + words.get(0), may, line);
-            if (said.exit() == 0) {
+            DrillShell.CommandResult result = shell.run("plan " + arguments.get(0), expectedExitCodes, command);
+            if (result.exitCode() == 0) {
                 return true;
             }
-            if (said.exit() == ExitCode.REFUSED.number() && words.get(0).equals("bridge") && cannotBridge()) {
-                record.refused();
+            if (result.exitCode() == ExitCode.REFUSED.number()
+                    && arguments.get(0).equals("bridge")
+                    && cannotBridge()) {
+                results.recordExpectedRefusal();
                 return false;
             }
-            if (!may.contains(said.exit()) || System.nanoTime() > end) {
-                throw said.fault(false);
+            if (!expectedExitCodes.contains(result.exitCode()) || System.nanoTime() > deadline) {
+                throw result.fault(false);
             }
             DrillShell.pause(2000); // streams are often whole again some seconds after a plan
         }
     }
 
     /** Returns whether there is anything to do for a plan. */
-    boolean due(String... words) {
-        List<String> line = words(all(List.of("plan"), List.of(words)), "--detailed-exitcode");
-        return shell.quietly(line).exit() == ExitCode.DIFFERENT.number();
+    boolean hasWorkFor(String... arguments) {
+        List<String> command = commandLine(concat(List.of("plan"), List.of(arguments)), "--detailed-exitcode");
+        return shell.runUnrecorded(command).exitCode() == ExitCode.DIFFERENT.number();
     }
 
     /**
@@ -343,14 +355,15 @@ record DrillSession(
     }
 
     /** Writes a plan that was carried out as an HTML page, with the progress of its run. */
-    private void html(Path plan) throws DrillException {
-        List<String> words = List.of("show", plan.toString(), "--format", "html", "--journal", plan + ".journal.jsonl");
-        write(plan.getFileName().toString().replace(".yaml", ".html"), shell.quietly(words));
+    private void writePlanPage(Path plan) throws DrillException {
+        List<String> arguments =
+                List.of("show", plan.toString(), "--format", "html", "--journal", plan + ".journal.jsonl");
+        writeOutput(plan.getFileName().toString().replace(".yaml", ".html"), shell.runUnrecorded(arguments));
     }
 
-    private void write(String file, DrillShell.Said said) throws DrillException {
+    private void writeOutput(String file, DrillShell.CommandResult result) throws DrillException {
         try {
-            Files.writeString(out.resolve(file), said.out(), StandardCharsets.UTF_8);
+            Files.writeString(outputDirectory.resolve(file), result.out(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new DrillException("The file " + file + " cannot be written.");
         }
@@ -362,62 +375,66 @@ record DrillSession(
      * @return whether replicas were behind all the time, which on a busy machine each observation can find under load, so that it must be looked at again without
      */
     private boolean verify(boolean loaded) throws DrillException {
-        List<Integer> may = List.of(0, ExitCode.DIFFERENT.number());
-        var found = new TreeMap<String, String>();
-        DrillShell.missing(SETTLE_SECONDS, 0, () -> {
-            DrillShell.Said said = shell.run("verify", may, words(List.of("verify"), "--format", "json"));
-            found.clear();
-            found.putAll(CommandOutput.broken(said.out())
-                    .filter(f -> may.contains(said.exit()))
-                    .orElseThrow(() -> said.fault(false)));
-            if (record.wasRefused()) {
-                found.remove(LEADERS_AT_HOME);
+        List<Integer> expectedExitCodes = List.of(0, ExitCode.DIFFERENT.number());
+        var violations = new TreeMap<String, String>();
+        DrillShell.poll(VERIFY_RETRY_SECONDS, 0, () -> {
+            DrillShell.CommandResult result =
+                    shell.run("verify", expectedExitCodes, commandLine(List.of("verify"), "--format", "json"));
+            violations.clear();
+            violations.putAll(CommandOutput.readViolations(result.out())
+                    .filter(f -> expectedExitCodes.contains(result.exitCode()))
+                    .orElseThrow(() -> result.fault(false)));
+            if (results.wasRefused()) {
+                violations.remove(PREFERRED_LEADERS_INVARIANT);
             }
-            if (!found.isEmpty()) {
-                shell.say("still broken: " + listed(found));
+            if (!violations.isEmpty()) {
+                shell.report("still broken: " + describeViolations(violations));
             }
-            return listed(found);
+            return describeViolations(violations);
         });
         if (loaded) {
-            mark(Mark.Kind.VERIFIED);
+            mark(Milestone.Kind.VERIFIED);
         }
-        boolean behind = loaded && found.remove(ALL_CURRENT) != null;
-        found.forEach((code, evidence) -> record.fault(code + " is broken: " + evidence, true));
-        return behind;
+        boolean replicasLagged = loaded && violations.remove(REPLICAS_CURRENT_INVARIANT) != null;
+        violations.forEach((code, evidence) -> results.fault(code + " is broken: " + evidence, true));
+        return replicasLagged;
     }
 
-    private static String listed(Map<String, String> broken) {
-        return broken.entrySet().stream()
+    private static String describeViolations(Map<String, String> violations) {
+        return violations.entrySet().stream()
                 .map(e -> e.getKey() + " " + e.getValue())
                 .collect(Collectors.joining("; "));
     }
 
     /** Waits until {@code verify} calls those invariants broken that the drill breaks on purpose. */
-    void awaitBroken(Predicate<Set<String>> purpose) throws DrillException {
-        long begin = System.nanoTime();
+    void awaitViolations(Predicate<Set<String>> isIntended) throws DrillException {
+        long startNanos = System.nanoTime();
         DrillShell.await(() -> {
-            DrillShell.Said said = shell.quietly(words(List.of("verify"), "--format", "json"));
-            Optional<SortedMap<String, String>> broken = CommandOutput.broken(said.out());
-            if (broken.isEmpty()) {
-                return said.last();
+            DrillShell.CommandResult result = shell.runUnrecorded(commandLine(List.of("verify"), "--format", "json"));
+            Optional<SortedMap<String, String>> violations = CommandOutput.readViolations(result.out());
+            if (violations.isEmpty()) {
+                return result.summary();
             }
-            if (!purpose.test(broken.get().keySet())) {
-                return "`verify` calls other invariants broken than this drill breaks: " + listed(broken.get());
+            if (!isIntended.test(violations.get().keySet())) {
+                return "`verify` calls other invariants broken than this drill breaks: "
+                        + describeViolations(violations.get());
             }
-            shell.note("verify, broken on purpose", said, true, begin);
-            shell.say("broken on purpose: " + listed(broken.get()));
+            shell.recordStage("verify, broken on purpose", result, true, startNanos);
+            shell.report("broken on purpose: " + describeViolations(violations.get()));
             return "";
         });
     }
 
     private void audit() throws DrillException {
-        List<String> line = words(List.of("lab", "audit"), "--ledger", ledger().toString(), "--format", "json");
-        DrillShell.Said said = shell.run("audit", List.of(0, ExitCode.DIFFERENT.number()), line);
-        AuditFacts facts = CommandOutput.read(AuditFacts.class, said.out()).orElseThrow(() -> said.fault(false));
-        record.audit(facts);
-        write("audit.json", said);
-        if (facts.verdict() == AuditReport.Verdict.OPEN) {
-            throw new DrillException("At the end of the drill, a stream could not be read: " + said.last());
+        List<String> command =
+                commandLine(List.of("lab", "audit"), "--ledger", ledgerFile().toString(), "--format", "json");
+        DrillShell.CommandResult result = shell.run("audit", List.of(0, ExitCode.DIFFERENT.number()), command);
+        AuditOutput auditOutput =
+                CommandOutput.read(AuditOutput.class, result.out()).orElseThrow(() -> result.fault(false));
+        results.recordAudit(auditOutput);
+        writeOutput("audit.json", result);
+        if (auditOutput.verdict() == AuditReport.Verdict.OPEN) {
+            throw new DrillException("At the end of the drill, a stream could not be read: " + result.summary());
         }
     }
 }

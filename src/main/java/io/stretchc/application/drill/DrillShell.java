@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 
 /** Runs this program's commands as a person would type them, and records what they said. */
 final class DrillShell {
-    private static final int LINES = 12;
-    private static final int PATIENCE_SECONDS = 180;
-    private static final long BETWEEN_MILLIS = 500;
+    private static final int MAX_KEPT_LINES = 12;
+    private static final int AWAIT_TIMEOUT_SECONDS = 180;
+    private static final long POLL_MILLIS = 500;
 
     private final Console console;
     private final CommandLineProgram program;
@@ -37,45 +37,46 @@ final class DrillShell {
     /**
      * The output and the exit code of a command.
      *
-     * @param words the words of its command line; empty for an action without one
+     * @param arguments the words of its command line; empty for an action without one
      */
-    record Said(List<String> words, int exit, String out, String err) {
+    record CommandResult(List<String> arguments, int exitCode, String out, String err) {
         /** What is said about an action without a command. */
-        static Said of(String text) {
-            return new Said(List.of(), 0, text, "");
+        static CommandResult ofAction(String text) {
+            return new CommandResult(List.of(), 0, text, "");
         }
 
         /** The last lines, without blank lines and without those that only say how long the command still waits. */
-        List<String> lines() {
+        List<String> lastLines() {
             List<String> all = (out + "\n" + err)
                     .lines()
                     .map(String::strip)
                     .filter(l -> !l.isEmpty() && !l.startsWith("waiting: "))
                     .toList();
-            return all.subList(Math.max(0, all.size() - LINES), all.size());
+            return all.subList(Math.max(0, all.size() - MAX_KEPT_LINES), all.size());
         }
 
-        String last() {
-            return String.join(" ", lines());
+        String summary() {
+            return String.join(" ", lastLines());
         }
 
         /** The fault of a command that did not do what it should. */
         DrillException fault(boolean broken) {
-            return new DrillException("`" + typed(words) + "` ended with exit code " + exit + ": " + last(), broken);
+            return new DrillException(
+                    "`" + formatCommand(arguments) + "` ended with exit code " + exitCode + ": " + summary(), broken);
         }
     }
 
     /** Something that a drill waits for. */
-    interface Check {
+    interface Precondition {
         /** Says what is still missing; empty when nothing is. */
-        String missing() throws DrillException, QueryFault;
+        String whatIsMissing() throws DrillException, QueryFault;
     }
 
     List<Stage> stages() {
         return List.copyOf(stages);
     }
 
-    void say(String text) {
+    void report(String text) {
         String line = String.format(Locale.ROOT, "[%6.1f s] %s", (System.nanoTime() - start) / 1e9, text);
         if (text.startsWith("$ ")) {
             console.err().println(line); // whole, so that it can be copied
@@ -87,60 +88,64 @@ final class DrillShell {
     }
 
     /** Says what a command that runs waits for: the last line that it wrote. */
-    void waits(Supplier<String> written, List<String> words) {
+    void showProgress(Supplier<String> output, List<String> arguments) {
         console.waits(() -> {
-            List<String> lines = written.get().lines().toList();
-            return lines.isEmpty() ? typed(words) : lines.get(lines.size() - 1).replaceFirst("^ *(waiting: )?", "");
+            List<String> lines = output.get().lines().toList();
+            return lines.isEmpty()
+                    ? formatCommand(arguments)
+                    : lines.get(lines.size() - 1).replaceFirst("^ *(waiting: )?", "");
         });
     }
 
     /** Runs a command in this process; an exit code other than 0 ends the drill. */
-    void must(String name, List<String> words) throws DrillException {
-        Said said = run(name, List.of(0), words);
-        if (said.exit() != 0) {
-            throw said.fault(false);
+    void runOrFail(String name, List<String> arguments) throws DrillException {
+        CommandResult result = run(name, List.of(0), arguments);
+        if (result.exitCode() != 0) {
+            throw result.fault(false);
         }
     }
 
     /** Runs a command in this process. */
-    Said run(String name, List<Integer> expected, List<String> words) {
-        say("$ " + typed(words));
-        long begin = System.nanoTime();
-        Said said = quietly(words);
-        note(name, said, expected.contains(said.exit()), begin);
-        return said;
+    CommandResult run(String name, List<Integer> expectedExitCodes, List<String> arguments) {
+        report("$ " + formatCommand(arguments));
+        long startNanos = System.nanoTime();
+        CommandResult result = runUnrecorded(arguments);
+        recordStage(name, result, expectedExitCodes.contains(result.exitCode()), startNanos);
+        return result;
     }
 
     /** Runs a command in this process without recording it. */
-    Said quietly(List<String> words) {
+    CommandResult runUnrecorded(List<String> arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        waits(err::toString, words);
+        showProgress(err::toString, arguments);
         Console captured = console.uncoloured().to(new PrintWriter(out), new PrintWriter(err));
-        int exit = program.here().applyAsInt(captured, words.toArray(String[]::new));
-        return new Said(words, exit, out.toString(), err.toString());
+        int exitCode = program.inProcess().applyAsInt(captured, arguments.toArray(String[]::new));
+        return new CommandResult(arguments, exitCode, out.toString(), err.toString());
     }
 
     /** Records what was done since a moment of {@link System#nanoTime}. */
-    void note(String name, Said said, boolean asExpected, long begin) {
-        List<String> line = said.words().isEmpty()
+    void recordStage(String name, CommandResult result, boolean asExpected, long startNanos) {
+        List<String> line = result.arguments().isEmpty()
                 ? List.of()
-                : Stream.concat(Stream.of("stretchc"), said.words().stream()).toList();
-        stages.add(new Stage(name, line, said.exit(), asExpected, System.nanoTime() - begin, said.lines()));
+                : Stream.concat(Stream.of("stretchc"), result.arguments().stream())
+                        .toList();
+        stages.add(new Stage(
+                name, line, result.exitCode(), asExpected, System.nanoTime() - startNanos, result.lastLines()));
     }
 
     /**
      * Starts a command in a process of its own; its output is appended to a file.
      *
-     * @param before another program by way of which it starts, and its words; empty without one
+     * @param wrapper another program by way of which it starts, and its words; empty without one
      */
-    Process start(Path log, List<String> before, List<String> words) throws DrillException {
-        var line = new ArrayList<>(before);
+    Process startProcess(Path log, List<String> wrapper, List<String> arguments) throws DrillException {
+        var line = new ArrayList<>(wrapper);
         line.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
         line.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         line.addAll(List.of("-cp", System.getProperty("java.class.path", "")));
-        line.add(program.main().getName());
-        line.addAll(words);
+        line.add(program.mainClass().getName());
+        line.addAll(arguments);
         var builder = new ProcessBuilder(line)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -151,41 +156,41 @@ final class DrillShell {
             children.add(process);
             return process;
         } catch (IOException e) {
-            throw new DrillException("No further Java process can be started for `" + typed(words) + "`.");
+            throw new DrillException("No further Java process can be started for `" + formatCommand(arguments) + "`.");
         }
     }
 
     /** Ends every process that this object started. */
-    void endAll() {
+    void killChildren() {
         children.forEach(Process::destroyForcibly);
     }
 
-    static String typed(List<String> words) {
-        return "stretchc " + words.stream().map(ShownWord::of).collect(Collectors.joining(" "));
+    static String formatCommand(List<String> arguments) {
+        return "stretchc " + arguments.stream().map(ShownWord::of).collect(Collectors.joining(" "));
     }
 
     /** Repeats a check until nothing is missing; after some minutes, that ends the drill. */
-    static void await(Check check) throws DrillException {
-        String missing = missing(PATIENCE_SECONDS, BETWEEN_MILLIS, check);
+    static void await(Precondition precondition) throws DrillException {
+        String missing = poll(AWAIT_TIMEOUT_SECONDS, POLL_MILLIS, precondition);
         if (!missing.isEmpty()) {
-            throw new DrillException("The drill waited " + PATIENCE_SECONDS + " s in vain: " + missing + ".");
+            throw new DrillException("The drill waited " + AWAIT_TIMEOUT_SECONDS + " s in vain: " + missing + ".");
         }
     }
 
     /** Repeats a check until nothing is missing or the time is over; returns what is missing then. */
-    static String missing(int seconds, long between, Check check) throws DrillException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    static String poll(int timeoutSeconds, long intervalMillis, Precondition precondition) throws DrillException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         while (true) {
             String missing;
             try {
-                missing = check.missing();
+                missing = precondition.whatIsMissing();
             } catch (QueryFault e) {
                 missing = "the cluster cannot be observed: " + e.getMessage();
             }
-            if (missing.isEmpty() || System.nanoTime() > end) {
+            if (missing.isEmpty() || System.nanoTime() > deadline) {
                 return missing;
             }
-            pause(between);
+            pause(intervalMillis);
         }
     }
 
@@ -198,16 +203,16 @@ final class DrillShell {
     }
 
     /** Waits until a process ends by itself; one that takes too long is killed. */
-    static int ended(Process process, String name, long minutes) throws DrillException {
+    static int awaitExit(Process process, String name, long timeoutMinutes) throws DrillException {
         try {
-            if (process.waitFor(minutes, TimeUnit.MINUTES)) {
+            if (process.waitFor(timeoutMinutes, TimeUnit.MINUTES)) {
                 return process.exitValue();
             }
         } catch (InterruptedException e) {
             throw interrupted();
         }
         process.destroyForcibly();
-        throw new DrillException("`" + name + "` did not end within " + minutes + " minutes.");
+        throw new DrillException("`" + name + "` did not end within " + timeoutMinutes + " minutes.");
     }
 
     private static DrillException interrupted() {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /**
  * The streams that a drill loads besides those of the load itself: the declared streams, and one that has most of its copies in the other sites, so that the drill sees clients of both kinds.
  */
-record DrillStreams(DrillSession night) {
+record DrillStreams(DrillSession session) {
     /** The configuration in the answer about a stream, around its number of replicas. */
     private static final Pattern CONFIG =
             Pattern.compile("\"config\":(\\{.*?\"num_replicas\":)(\\d+)(.*?\\}),\"created\"", Pattern.DOTALL);
@@ -32,33 +32,36 @@ record DrillStreams(DrillSession night) {
      * @param settings settings of that one that are true, such as {@code allow_atomic}
      */
     List<String> create(boolean inTheSite, String... settings) throws DrillException {
-        DrillStage stage = night.stage();
+        DrillTarget target = session.target();
         var names = new ArrayList<String>();
-        for (StreamSpec spec : night.topology().source().streams()) {
-            boolean takes = !spec.config().subjects().isEmpty() && spec.config().mirror() == null;
-            if (takes && spec.account().text().equals(stage.account().orElse(""))) {
+        for (StreamSpec spec : session.topology().source().streams()) {
+            boolean acceptsMessages =
+                    !spec.config().subjects().isEmpty() && spec.config().mirror() == null;
+            if (acceptsMessages && spec.account().text().equals(target.account().orElse(""))) {
                 names.add(spec.name().text());
             }
         }
-        if (night.cluster().account() != null && !stage.others().isEmpty()) {
-            names.addAll(create(List.of(RandomDrillStream.log("DRILL_MOST", 3, stage.others()))));
+        if (session.cluster().loadAccountCredentials() != null
+                && !target.majorityElsewhereTags().isEmpty()) {
+            names.addAll(create(List.of(RandomDrillStream.log("DRILL_MOST", 3, target.majorityElsewhereTags()))));
         }
         if (inTheSite) {
-            int replicas = Math.min(3, stage.servers().size());
-            names.addAll(create(List.of(RandomDrillStream.log("DRILL_LOST", replicas, List.of(only()))), settings));
+            int replicas = Math.min(3, target.servers().size());
+            names.addAll(create(
+                    List.of(RandomDrillStream.log("DRILL_LOST", replicas, List.of(findExclusiveSiteTag()))), settings));
         }
         return names;
     }
 
     /** Finds a tag that all servers of the site have and no other server has. */
-    private String only() throws DrillException {
-        List<ServerModel> voters = night.topology().backbone().voters();
+    private String findExclusiveSiteTag() throws DrillException {
+        List<ServerModel> voters = session.topology().backbone().voters();
         return voters.stream()
                 .flatMap(v -> v.tags().stream())
                 .sorted()
                 .filter(t -> voters.stream()
-                        .allMatch(v ->
-                                v.tags().contains(t) == night.stage().servers().contains(v.name())))
+                        .allMatch(v -> v.tags().contains(t)
+                                == session.target().servers().contains(v.name())))
                 .findFirst()
                 .orElseThrow(() -> new DrillException(
                         "No stream can live in the site alone: its servers have no tag in common that no other server"
@@ -67,27 +70,29 @@ record DrillStreams(DrillSession night) {
 
     /** Creates those of these streams that the topology does not declare, with these settings; returns the names of those to load. */
     List<String> create(List<RandomDrillStream> streams, String... settings) throws DrillException {
-        if (night.cluster().account() == null) {
+        if (session.cluster().loadAccountCredentials() == null) {
             throw new DrillException("The topology has no account in which streams can be created.");
         }
         for (RandomDrillStream stream : streams) {
             if (!config(stream.name()).find()) {
-                make("STREAM.CREATE." + stream.name(), StreamDraft.request(stream, stream.tags(), settings));
+                requestUntilAccepted(
+                        "STREAM.CREATE." + stream.name(), StreamDraft.streamRequest(stream, stream.tags(), settings));
             }
             if (stream.consumer() != RandomDrillStream.Consumer.NONE) {
-                make("CONSUMER.DURABLE.CREATE." + stream.name() + ".C", StreamDraft.consumer(stream));
+                requestUntilAccepted(
+                        "CONSUMER.DURABLE.CREATE." + stream.name() + ".C", StreamDraft.consumerRequest(stream));
             }
         }
         return streams.stream()
-                .filter(RandomDrillStream::loaded)
+                .filter(RandomDrillStream::receivesLoad)
                 .map(RandomDrillStream::name)
                 .toList();
     }
 
     /** A request without an answer may have been carried out: the stream then exists when it is sent again. */
-    private void make(String api, String request) throws DrillException {
+    private void requestUntilAccepted(String api, String request) throws DrillException {
         DrillShell.await(() -> {
-            String answer = night.cluster().ask(api, request);
+            String answer = session.cluster().request(api, request);
             String fault = answer.isEmpty()
                     ? "no server answers"
                     : JetStreamError.in(answer)
@@ -101,11 +106,11 @@ record DrillStreams(DrillSession night) {
      * Gives undeclared streams back the replicas that a recovery took from them, as its plan asks for; returns whether all have
      * them.
      */
-    boolean scaledBack(List<RandomDrillStream> streams, ClusterSnapshot seen) throws DrillException {
+    boolean restoreReplicas(List<RandomDrillStream> streams, ClusterSnapshot snapshot) throws DrillException {
         boolean all = true;
         for (RandomDrillStream stream :
                 streams.stream().filter(s -> !s.declared()).toList()) {
-            Optional<StreamConfig> has = seen.streams().stream()
+            Optional<StreamConfig> has = snapshot.streams().stream()
                     .filter(s -> s.name().equals(stream.name()))
                     .map(StreamState::config)
                     .filter(c -> c.replicas() > 0 && c.replicas() < stream.replicas())
@@ -113,22 +118,22 @@ record DrillStreams(DrillSession night) {
             if (has.isPresent()) {
                 all = false;
                 List<String> tags = has.get().placementTags();
-                night.cluster().ask("STREAM.UPDATE." + stream.name(), StreamDraft.request(stream, tags));
+                session.cluster().request("STREAM.UPDATE." + stream.name(), StreamDraft.streamRequest(stream, tags));
             }
         }
         return all;
     }
 
     /** Gives a stream another number of replicas, and leaves its other settings, as {@code nats stream edit} does. */
-    void edit(String stream) throws DrillException {
+    void changeReplicas(String stream) throws DrillException {
         Matcher config = config(stream);
         if (config.find()) {
             String replicas = config.group(2).equals("1") ? "3" : "2";
-            night.cluster().ask("STREAM.UPDATE." + stream, config.group(1) + replicas + config.group(3));
+            session.cluster().request("STREAM.UPDATE." + stream, config.group(1) + replicas + config.group(3));
         }
     }
 
     private Matcher config(String stream) throws DrillException {
-        return CONFIG.matcher(night.cluster().ask("STREAM.INFO." + stream, ""));
+        return CONFIG.matcher(session.cluster().request("STREAM.INFO." + stream, ""));
     }
 }

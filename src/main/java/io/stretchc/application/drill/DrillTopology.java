@@ -17,16 +17,16 @@ import java.util.function.Consumer;
 /** The topology file of a drill, which changes on the way. Each change is a further file beside the results. */
 final class DrillTopology {
     private final Console console;
-    private final String first;
-    private final Path out;
+    private final String originalFile;
+    private final Path outputDirectory;
     private String file;
-    private int changes;
+    private int changeCount;
 
-    DrillTopology(Console console, String file, Path out) {
+    DrillTopology(Console console, String file, Path outputDirectory) {
         this.console = console;
-        this.first = file;
+        this.originalFile = file;
         this.file = file;
-        this.out = out;
+        this.outputDirectory = outputDirectory;
     }
 
     /** The file, as a user would name it. */
@@ -35,24 +35,24 @@ final class DrillTopology {
     }
 
     /** Goes on with another file of the user. */
-    void use(String other) {
-        file = other;
+    void use(String otherFile) {
+        file = otherFile;
     }
 
     /** Goes on with the file that the user named first. */
-    void changeBack() {
-        file = first;
+    void useOriginal() {
+        file = originalFile;
     }
 
     /** Edits the topology, and uses the result from now on; returns whether anything has changed. */
     boolean edit(Consumer<TopologyDraft> change) throws DrillException {
-        var draft = new TopologyDraft(declared());
+        var draft = new TopologyDraft(parse());
         change.accept(draft);
-        if (!draft.changed()) {
+        if (!draft.isChanged()) {
             return false;
         }
-        changes++;
-        Path changed = out.resolve(changes == 1 ? "changed.yaml" : "changed-" + changes + ".yaml");
+        changeCount++;
+        Path changed = outputDirectory.resolve(changeCount == 1 ? "changed.yaml" : "changed-" + changeCount + ".yaml");
         try {
             Files.writeString(changed, draft.toString());
         } catch (IOException e) {
@@ -63,20 +63,21 @@ final class DrillTopology {
     }
 
     /** The same as somebody does who checks the result, and goes on without it if {@code validate} finds an error. */
-    boolean editChecked(Consumer<TopologyDraft> change, DrillShell shell) throws DrillException {
-        String before = file;
+    boolean editIfValid(Consumer<TopologyDraft> change, DrillShell shell) throws DrillException {
+        String previousFile = file;
         if (!edit(change)) {
             return false;
         }
-        DrillShell.Said said = shell.run("validate", List.of(0, ExitCode.INVALID.number()), List.of("validate", file));
-        if (said.exit() != 0) {
-            shell.say(said.last());
-            file = before;
+        DrillShell.CommandResult result =
+                shell.run("validate", List.of(0, ExitCode.INVALID.number()), List.of("validate", file));
+        if (result.exitCode() != 0) {
+            shell.report(result.summary());
+            file = previousFile;
         }
-        return said.exit() == 0;
+        return result.exitCode() == 0;
     }
 
-    private SourceNode declared() {
+    private SourceNode parse() {
         SourceText source = SourceText.read(file, console.in());
         return Objects.requireNonNull(YamlReader.read(file, Objects.requireNonNull(source.text()))
                         .value())

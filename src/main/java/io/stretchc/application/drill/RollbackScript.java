@@ -1,6 +1,6 @@
 package io.stretchc.application.drill;
 
-import io.stretchc.drill.report.Mark;
+import io.stretchc.drill.report.Milestone;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownReleases;
 import io.stretchc.release.ServerFact;
@@ -12,44 +12,47 @@ import java.util.List;
  */
 record RollbackScript() implements DrillScript {
     @Override
-    public String about(DrillStage stage) {
-        return "of " + stage.lost() + " to an older release";
+    public String subtitle(DrillTarget target) {
+        return "of " + target.site() + " to an older release";
     }
 
     @Override
-    public void prepare(DrillSession night) throws DrillException {
-        older(night.version());
+    public void prepare(DrillSession session) throws DrillException {
+        olderVersion(session.version());
     }
 
     @Override
-    public List<String> streams(DrillStreams all) throws DrillException {
-        return all.create(true, batched(all.night().version()) ? "allow_batched" : "allow_atomic");
+    public List<String> createStreams(DrillStreams streams) throws DrillException {
+        return streams.create(
+                true, supportsBatchedPublish(streams.session().version()) ? "allow_batched" : "allow_atomic");
     }
 
     @Override
-    public void play(DrillSession night) throws DrillException {
-        night.begin(Mark.Kind.CHANGED);
-        restarted(night, older(night.version()), "--no-wait"); // it never becomes whole
-        night.awaitBroken(b -> b.contains("IV212"));
-        night.mark(Mark.Kind.DETECTED);
-        restarted(night, night.version(), "--timeout=120");
-        night.mark(Mark.Kind.STARTED);
-        night.home();
+    public void run(DrillSession session) throws DrillException {
+        session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
+        restartSiteOn(session, olderVersion(session.version()), "--no-wait"); // it never becomes whole
+        session.awaitViolations(b -> b.contains("IV212"));
+        session.mark(Milestone.Kind.DETECTED);
+        restartSiteOn(session, session.version(), "--timeout=120");
+        session.mark(Milestone.Kind.STARTED_MANUALLY);
+        session.restorePlacement();
     }
 
-    private static ServerVersion older(ServerVersion version) throws DrillException {
-        return KnownReleases.newestWithout(batched(version) ? ServerFact.API_LEVEL_4 : ServerFact.API_LEVEL_2, version)
+    private static ServerVersion olderVersion(ServerVersion version) throws DrillException {
+        return KnownReleases.newestWithout(
+                        supportsBatchedPublish(version) ? ServerFact.API_LEVEL_4 : ServerFact.API_LEVEL_2, version)
                 .orElseThrow(() -> new DrillException("Every release that may run beside nats-server " + version
                         + " serves all of its streams. Rehearse it with `--server-version 2.12.15`."));
     }
 
-    private static boolean batched(ServerVersion version) {
+    private static boolean supportsBatchedPublish(ServerVersion version) {
         return ServerFact.API_LEVEL_4.isTrueFor(version);
     }
 
-    private static void restarted(DrillSession night, ServerVersion version, String wait) throws DrillException {
-        String site = night.stage().lost().text();
-        night.lab("stop", "stop", site);
-        night.lab(version.toString(), "start", site, "--server-version", version.toString(), wait);
+    private static void restartSiteOn(DrillSession session, ServerVersion version, String waitOption)
+            throws DrillException {
+        String site = session.target().site().text();
+        session.runLabCommand("stop", "stop", site);
+        session.runLabCommand(version.toString(), "start", site, "--server-version", version.toString(), waitOption);
     }
 }

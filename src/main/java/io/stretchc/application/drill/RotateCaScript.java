@@ -1,7 +1,7 @@
 package io.stretchc.application.drill;
 
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.drill.report.Mark;
+import io.stretchc.drill.report.Milestone;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -10,45 +10,47 @@ import java.util.List;
  * changes, since every server must trust the certificates of all others at any time.
  */
 record RotateCaScript() implements DrillScript {
-    private static final String OLD = "old";
-    private static final String NEW = "new";
+    private static final String OLD_CA = "old";
+    private static final String NEW_CA = "new";
 
     @Override
-    public String about(DrillStage stage) {
+    public String subtitle(DrillTarget target) {
         return "of the routes";
     }
 
     @Override
-    public void prepare(DrillSession night) throws DrillException {
-        if (night.options().networks()) {
+    public void prepare(DrillSession session) throws DrillException {
+        if (session.options().useNamespaces()) {
             throw new DrillException("The certificates of this drill are valid for 127.0.0.1 only. Leave out `--netns`,"
                     + " which gives every server another address.");
         }
-        certificates(night).make(OLD, NEW);
-        secure(night, OLD, certificates(night).certificate(OLD));
+        certificates(session).generate(OLD_CA, NEW_CA);
+        configureRouteTls(session, OLD_CA, certificates(session).certificate(OLD_CA));
     }
 
     @Override
-    public void play(DrillSession night) throws DrillException {
-        DrillCertificates made = certificates(night);
-        night.begin(Mark.Kind.CHANGED);
-        secure(night, OLD, made.all());
-        converge(night, 0);
-        secure(night, NEW, made.all());
-        converge(night, 1);
-        secure(night, NEW, made.certificate(NEW));
-        converge(night, 2);
+    public void run(DrillSession session) throws DrillException {
+        DrillCertificates certificates = certificates(session);
+        session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
+        configureRouteTls(session, OLD_CA, certificates.bundle());
+        applyAndRestartOneServer(session, 0);
+        configureRouteTls(session, NEW_CA, certificates.bundle());
+        applyAndRestartOneServer(session, 1);
+        configureRouteTls(session, NEW_CA, certificates.certificate(NEW_CA));
+        applyAndRestartOneServer(session, 2);
     }
 
-    private static DrillCertificates certificates(DrillSession night) {
-        return new DrillCertificates(night.out().resolve("tls"));
+    private static DrillCertificates certificates(DrillSession session) {
+        return new DrillCertificates(session.outputDirectory().resolve("tls"));
     }
 
-    private static void secure(DrillSession night, String signer, Path trusted) throws DrillException {
-        DrillCertificates made = certificates(night);
-        night.declared()
+    private static void configureRouteTls(DrillSession session, String signer, Path trusted) throws DrillException {
+        DrillCertificates certificates = certificates(session);
+        session.topologyFile()
                 .edit(d -> d.secureRoutes(
-                        made.certificate(signer).toString(), made.key(signer).toString(), trusted.toString()));
+                        certificates.certificate(signer).toString(),
+                        certificates.key(signer).toString(),
+                        trusted.toString()));
     }
 
     /**
@@ -56,13 +58,13 @@ record RotateCaScript() implements DrillScript {
      * new route shows that the servers trust each other. The server is outside the site of the drill, which by default
      * is the preferred site of leaders.
      */
-    private static void converge(DrillSession night, int change) throws DrillException {
-        night.planned("converge");
-        List<ServerModel> servers = night.topology().backbone().voters().stream()
-                .filter(s -> !night.stage().lost().equals(s.site()))
+    private static void applyAndRestartOneServer(DrillSession session, int changeIndex) throws DrillException {
+        session.planAndApply("converge");
+        List<ServerModel> servers = session.topology().backbone().voters().stream()
+                .filter(s -> !session.target().site().equals(s.site()))
                 .toList();
-        String server = servers.get(change % servers.size()).name().text();
-        night.lab("stop", "stop", server);
-        night.lab("start", "start", server);
+        String server = servers.get(changeIndex % servers.size()).name().text();
+        session.runLabCommand("stop", "stop", server);
+        session.runLabCommand("start", "start", server);
     }
 }

@@ -8,7 +8,7 @@ import io.stretchc.drill.codec.CommandOutput;
 import io.stretchc.drill.random.RandomDrill;
 import io.stretchc.drill.random.RandomDrillStream;
 import io.stretchc.drill.random.TopologyChange;
-import io.stretchc.drill.report.Mark;
+import io.stretchc.drill.report.Milestone;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownReleases;
 import java.nio.file.Files;
@@ -46,8 +46,8 @@ final class SimulatedOperator {
 
     private final DrillSession night;
     private final RandomDrill chosen;
-    private final RandomDrillFaults wayOutTroubles;
-    private final RandomDrillFaults wayBackTroubles;
+    private final FaultInjector wayOutTroubles;
+    private final FaultInjector wayBackTroubles;
     private final List<RandomDrillStream> streams;
     private ServerVersion release;
     private int plans;
@@ -56,8 +56,8 @@ final class SimulatedOperator {
     SimulatedOperator(DrillSession night, RandomDrill chosen) {
         this.night = night;
         this.chosen = chosen;
-        this.wayOutTroubles = new RandomDrillFaults(night, chosen, false);
-        this.wayBackTroubles = new RandomDrillFaults(night, chosen, true);
+        this.wayOutTroubles = new FaultInjector(night, chosen, false);
+        this.wayBackTroubles = new FaultInjector(night, chosen, true);
         this.streams = chosen.streams();
         this.release = night.version();
     }
@@ -66,11 +66,11 @@ final class SimulatedOperator {
     void change(RandomDrill.Change change, boolean wayBack) throws DrillException {
         if (change.kind() == TopologyChange.MAINTENANCE) {
             maintain(change.site().text(), wayBack ? wayBackTroubles : wayOutTroubles);
-        } else if (night.declared()
-                .editChecked(d -> d.change(change.kind(), change.site().text()), night.shell())) {
+        } else if (night.topologyFile()
+                .editIfValid(d -> d.change(change.kind(), change.site().text()), night.shell())) {
             carriedOut(change.kind() == TopologyChange.UPGRADE ? upgrade() : List.of(), wayBack);
         } else {
-            night.shell().say("left out, since the topology does not permit it: " + change.title());
+            night.shell().report("left out, since the topology does not permit it: " + change.title());
         }
         followed(wayBack);
     }
@@ -85,38 +85,38 @@ final class SimulatedOperator {
      * Relieves a site, or one server of it where a stream needs the others, stops it and starts it again. If the site is lost
      * meanwhile, there is nothing left to relieve.
      */
-    private void maintain(String site, RandomDrillFaults troubles) throws DrillException {
+    private void maintain(String site, FaultInjector troubles) throws DrillException {
         String who = site;
-        DrillShell.Said said = DrillShell.Said.of("");
-        for (int i = 0; i < SAME_REFUSAL && !troubles.siteLost(); i++) {
+        DrillShell.CommandResult said = DrillShell.CommandResult.ofAction("");
+        for (int i = 0; i < SAME_REFUSAL && !troubles.hasLostSite(); i++) {
             said = tried(List.of("--stop", who), troubles);
-            if (said.exit() == 0) {
+            if (said.exitCode() == 0) {
                 List<Integer> may = List.of(0, ExitCode.DIFFERENT.number(), ExitCode.REFUSED.number());
                 var words = new ArrayList<>(List.of("ok-to-stop", "--singles-may-pause")); // these stay where they are
                 words.addAll(who.equals(site) ? List.of("--site", site) : List.of(who));
-                said = night.shell().run("ok to stop", may, night.words(words));
+                said = night.shell().run("ok to stop", may, night.commandLine(words));
             }
-            if (said.exit() == 0) {
-                night.lab("stop", "stop", who);
-                DrillShell.pause(DrillSession.AFTER_MILLIS);
-                night.lab("start", "start", who);
-                troubles.strikeTheRest();
+            if (said.exitCode() == 0) {
+                night.runLabCommand("stop", "stop", who);
+                DrillShell.pause(DrillSession.HOLD_MILLIS);
+                night.runLabCommand("start", "start", who);
+                troubles.injectRemaining();
                 return;
             }
-            String refusal = said.last();
-            night.shell().say(refusal);
+            String refusal = said.summary();
+            night.shell().report(refusal);
             if (refusal.contains("Stop fewer servers at a time")) {
-                who = night.state().servers().stream()
+                who = night.labState().servers().stream()
                         .filter(s -> s.role() == Role.SERVER && s.place().equals(site))
                         .map(s -> s.name().text())
                         .findFirst()
                         .orElse(site);
             }
             DrillShell.pause(BETWEEN_MILLIS);
-            troubles.endLasting();
+            troubles.undoExpired();
         }
-        if (!troubles.siteLost()) {
-            throw new DrillException("Wedged: `plan --stop " + site + "` does not relieve it: " + said.last(), true);
+        if (!troubles.hasLostSite()) {
+            throw new DrillException("Wedged: `plan --stop " + site + "` does not relieve it: " + said.summary(), true);
         }
     }
 
@@ -126,7 +126,7 @@ final class SimulatedOperator {
      * @return whether there was anything to do, or something went wrong since
      */
     boolean carriedOut(List<String> asked, boolean wayBack) throws DrillException {
-        RandomDrillFaults troubles = wayBack ? wayBackTroubles : wayOutTroubles;
+        FaultInjector troubles = wayBack ? wayBackTroubles : wayOutTroubles;
         long end = end();
         List<String> scenario = asked;
         String last = "";
@@ -134,66 +134,69 @@ final class SimulatedOperator {
         int same = 0;
         int before = applied;
         while (System.nanoTime() < end && same < SAME_REFUSAL) {
-            DrillShell.Said said = tried(scenario, troubles);
-            if (said.exit() == 0 || said.exit() == ExitCode.DIFFERENT.number()) {
+            DrillShell.CommandResult said = tried(scenario, troubles);
+            if (said.exitCode() == 0 || said.exitCode() == ExitCode.DIFFERENT.number()) {
                 if (scenario.equals(asked)) {
-                    return troubles.strikeTheRest() || applied > before;
+                    return troubles.injectRemaining() || applied > before;
                 }
                 scenario = asked;
                 continue;
             }
-            last = said.last();
+            last = said.summary();
             same = heard.add(last) ? 0 : same + 1;
             if (same == 0) {
-                night.shell().say(last);
+                night.shell().report(last);
             }
             if (last.contains("`stretchc status` shows")) {
                 beginAnew();
             }
             declareStandIns(last);
-            List<String> others = said.lines().stream()
+            List<String> others = said.lastLines().stream()
                     .flatMap(l -> OTHER_PLAN.matcher(l).results())
                     .map(m -> m.group(1))
                     .toList();
             scenario = others.isEmpty() ? asked : words(answered(others).substring(PLAN.length()));
             DrillShell.pause(BETWEEN_MILLIS);
-            troubles.endLasting();
+            troubles.undoExpired();
         }
         throw new DrillException("Wedged: `plan " + String.join(" ", scenario) + "` leads nowhere: " + last, true);
     }
 
     /** Plans and applies once. */
-    private DrillShell.Said tried(List<String> scenario, RandomDrillFaults troubles) throws DrillException {
+    private DrillShell.CommandResult tried(List<String> scenario, FaultInjector troubles) throws DrillException {
         plans++;
         String name = scenario.isEmpty() ? "due" : scenario.get(0).replaceFirst("^-+", "");
-        Path to = night.out().resolve(plans + "-" + name + "-plan.yaml");
+        Path to = night.outputDirectory().resolve(plans + "-" + name + "-plan.yaml");
         var words = new ArrayList<>(List.of("plan"));
         words.addAll(scenario);
-        DrillShell.Said said = night.shell()
-                .run("plan " + name, List.of(0, ExitCode.REFUSED.number()), night.words(words, "-o", to.toString()));
+        DrillShell.CommandResult said = night.shell()
+                .run(
+                        "plan " + name,
+                        List.of(0, ExitCode.REFUSED.number()),
+                        night.commandLine(words, "-o", to.toString()));
         check(said);
-        if (plans == 1 && said.exit() == 0) {
-            night.mark(Mark.Kind.PLANNED);
+        if (plans == 1 && said.exitCode() == 0) {
+            night.mark(Milestone.Kind.PLANNED);
         }
-        return said.exit() == 0 && Files.exists(to) ? applied(to, troubles) : said;
+        return said.exitCode() == 0 && Files.exists(to) ? applied(to, troubles) : said;
     }
 
     /** The words of a suggested command, without the topology and the login. */
     private List<String> words(String command) {
         return Stream.of(command.split(" ", -1))
-                .takeWhile(w -> !w.equals(night.file()))
+                .takeWhile(w -> !w.equals(night.topologyPath()))
                 .toList();
     }
 
-    private DrillShell.Said applied(Path made, RandomDrillFaults troubles) throws DrillException {
+    private DrillShell.CommandResult applied(Path made, FaultInjector troubles) throws DrillException {
         applied++;
         var apply = new DrillApply(night, made, troubles);
-        night.record().first(apply.plan);
-        troubles.during(apply.plan);
-        ClusterSnapshot before = night.look();
-        DrillShell.Said said = apply.run(SAME_PLAN, true);
+        night.results().recordFirstPlan(apply.plan);
+        troubles.trackProgressOf(apply.plan);
+        ClusterSnapshot before = night.observe();
+        DrillShell.CommandResult said = apply.run(SAME_PLAN, true);
         check(said);
-        night.record().forgotten(before, apply);
+        night.results().recordMemoryStreamsLostByRestart(before, apply);
         return said;
     }
 
@@ -205,10 +208,10 @@ final class SimulatedOperator {
         long end = end();
         String last = "";
         while (System.nanoTime() < end) {
-            DrillShell.Said said =
-                    night.shell().run("status", List.of(0), night.words(List.of("status"), "--format", "json"));
+            DrillShell.CommandResult said =
+                    night.shell().run("status", List.of(0), night.commandLine(List.of("status"), "--format", "json"));
             Optional<CommandOutput.Status> status = CommandOutput.read(CommandOutput.Status.class, said.out());
-            boolean scaled = night.streams().scaledBack(streams, night.look());
+            boolean scaled = night.streams().restoreReplicas(streams, night.observe());
             if (status.isPresent()) {
                 List<String> plans = status.get().commands().stream()
                         .filter(c -> c.startsWith(PLAN))
@@ -218,7 +221,7 @@ final class SimulatedOperator {
                     return;
                 }
                 last = status.get().state() + ": " + status.get().headline();
-                night.shell().say(last);
+                night.shell().report(last);
                 if (declareStandIns(status.get().advice())) {
                     carriedOut(List.of(), wayBack);
                 } else if (!plans.isEmpty()) {
@@ -228,7 +231,7 @@ final class SimulatedOperator {
                 }
             }
             DrillShell.pause(BETWEEN_MILLIS);
-            (wayBack ? wayBackTroubles : wayOutTroubles).endLasting();
+            (wayBack ? wayBackTroubles : wayOutTroubles).undoExpired();
         }
         throw new DrillException(
                 "Wedged: `status` was followed for " + PATIENCE_MINUTES + " minutes and still says " + last, true);
@@ -236,7 +239,7 @@ final class SimulatedOperator {
 
     /** One command, or the one for what the person knows about the lost servers. */
     private String answered(List<String> plans) {
-        String known = chosen.forGood() ? " --lost " : " --away ";
+        String known = chosen.permanentLoss() ? " --lost " : " --away ";
         return plans.stream().filter(p -> p.contains(known)).findFirst().orElse(plans.get(0));
     }
 
@@ -247,14 +250,14 @@ final class SimulatedOperator {
             return false;
         }
         List<String> servers = List.of(missing.group(1).replace("`", "").split(", "));
-        night.shell().say("declaring stand-ins for " + String.join(", ", servers));
-        night.declared().edit(d -> d.standIns(servers));
+        night.shell().report("declaring stand-ins for " + String.join(", ", servers));
+        night.topologyFile().edit(d -> d.declareStandIns(servers));
         return true;
     }
 
     /** Streams of which no copy is left have no backup here: they are deleted and created anew, with those that copy from them. */
     private void beginAnew() throws DrillException {
-        List<String> dead = night.look().streams().stream()
+        List<String> dead = night.observe().streams().stream()
                 .filter(s -> s.members().isEmpty())
                 .map(StreamState::name)
                 .toList();
@@ -263,10 +266,10 @@ final class SimulatedOperator {
                 .toList();
         if (!anew.isEmpty()) {
             night.shell()
-                    .say("no copy is left; created anew: "
+                    .report("no copy is left; created anew: "
                             + anew.stream().map(RandomDrillStream::name).collect(Collectors.joining(", ")));
             DrillCluster cluster = night.cluster();
-            anew.forEach(s -> cluster.ask("STREAM.DELETE." + s.name(), ""));
+            anew.forEach(s -> cluster.request("STREAM.DELETE." + s.name(), ""));
             night.streams().create(anew);
         }
     }
@@ -276,13 +279,13 @@ final class SimulatedOperator {
     }
 
     /** Ends the night when a command fails in a way for which there is no state of the cluster to blame. */
-    private void check(DrillShell.Said said) throws DrillException {
-        boolean bug = said.exit() == ExitCode.BUG.number();
+    private void check(DrillShell.CommandResult said) throws DrillException {
+        boolean bug = said.exitCode() == ExitCode.BUG.number();
         if (bug) { // to plan from it again, without the lab
-            String to = night.out().resolve("bug.json").toString();
-            night.shell().run("snapshot", List.of(0), night.words(List.of("observe"), "-o", to));
+            String to = night.outputDirectory().resolve("bug.json").toString();
+            night.shell().run("snapshot", List.of(0), night.commandLine(List.of("observe"), "-o", to));
         }
-        if (bug || said.exit() == ExitCode.USAGE.number() || said.exit() == ExitCode.INVALID.number()) {
+        if (bug || said.exitCode() == ExitCode.USAGE.number() || said.exitCode() == ExitCode.INVALID.number()) {
             throw said.fault(bug);
         }
     }

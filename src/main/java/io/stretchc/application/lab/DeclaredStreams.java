@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 
 /** Creates the streams that a topology declares in its lab. A stream that exists as declared is left unchanged. */
 public record DeclaredStreams(Console console, LabState lab, ResolvedTopology topology) {
-    private static final Duration ANSWER = Duration.ofSeconds(5);
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(15);
 
     /**
      * Errors that pass without action: a new leader does not know the tags and the space of every server yet (10005, seen on 2.10.27 in the first second), or there is no leader for a moment (10008).
@@ -34,20 +34,20 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
         if (streams.isEmpty()) {
             return true;
         }
-        boolean all = true;
+        boolean allExist = true;
         try (var live = LiveCluster.connect(console.clock(), Labs.logins(lab, lab.backbone()))) {
             for (StreamSpec stream : streams) {
-                Optional<String> fault = create(live, stream);
-                if (fault.isPresent()) {
+                Optional<String> error = create(live, stream);
+                if (error.isPresent()) {
                     console.say("  stream " + Messages.of(stream.name()) + " was not created: "
-                            + Messages.sentence(fault.get()));
-                    all = false;
+                            + Messages.sentence(error.get()));
+                    allExist = false;
                 }
             }
         } catch (QueryFault e) {
             throw LocalServerException.unreachable(e.getMessage());
         }
-        return all;
+        return allExist;
     }
 
     private Optional<String> create(LiveCluster live, StreamSpec stream) throws QueryFault, LocalServerException {
@@ -55,22 +55,22 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
         if (account.isEmpty()) {
             return Optional.of("there is no login to account " + stream.account() + ".");
         }
-        Instant deadline = console.clock().now().plus(PATIENCE);
+        Instant deadline = console.clock().now().plus(RETRY_TIMEOUT);
         while (true) {
-            Optional<String> fault = ask(account.get(), stream);
-            if (fault.isEmpty()
-                    || !PASSING.matcher(fault.get()).matches()
+            Optional<String> error = requestCreation(account.get(), stream);
+            if (error.isEmpty()
+                    || !PASSING.matcher(error.get()).matches()
                     || console.clock().now().isAfter(deadline)) {
-                return fault;
+                return error;
             }
-            console.pause(Readiness.PAUSE);
+            console.pause(Readiness.POLL_INTERVAL);
         }
     }
 
-    private Optional<String> ask(ClusterQuery account, StreamSpec stream) throws QueryFault {
+    private Optional<String> requestCreation(ClusterQuery account, StreamSpec stream) throws QueryFault {
         String subject = "$JS.API.STREAM.CREATE." + stream.name().text();
         ClusterQuery.Reply reply =
-                account.ask(subject, StreamRequest.of(stream, topology.source().tags(stream)), ANSWER);
+                account.ask(subject, StreamRequest.of(stream, topology.source().tags(stream)), REQUEST_TIMEOUT);
         return reply instanceof ClusterQuery.Reply.Answer answer
                 ? JetStreamError.in(answer.text())
                 : Optional.of("503/10008 no server answers.");

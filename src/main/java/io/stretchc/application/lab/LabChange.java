@@ -23,25 +23,25 @@ public record LabChange(Console console, LabState lab) {
     /** Gives the lab the new configurations and servers; what runs goes on until it reloads or restarts. */
     public void begin(LiveTopology topology, Path file) throws LocalServerException {
         var compiler = new ConfigCompiler(Resources.templates());
-        var plan = new LabPlan(
+        var spec = new LabPlan(
                 lab.name(),
                 file.toAbsolutePath().normalize(),
                 topology.topology(),
                 null,
                 lab.network() != null,
                 lab.distance(),
-                this::binary,
+                this::binaryFor,
                 compiler::compile,
                 LabKeys.fresh());
-        try (Lab open = open()) {
-            open.change(plan);
+        try (Lab openLab = open()) {
+            openLab.changeTopology(spec);
         }
     }
 
     /** Remembers that all servers run the topology. */
     public void end(LiveTopology topology, Path file) throws LocalServerException {
-        try (Lab open = open()) {
-            settle(console, open, file.toString(), topology.topology());
+        try (Lab openLab = open()) {
+            settle(console, openLab, file.toString(), topology.topology());
         }
     }
 
@@ -51,7 +51,7 @@ public record LabChange(Console console, LabState lab) {
         String text =
                 file.equals("-") ? null : SourceText.read(file, console.in()).text();
         if (text != null) {
-            lab.settle(text, topology);
+            lab.recordRunningTopology(text, topology);
         }
     }
 
@@ -60,12 +60,12 @@ public record LabChange(Console console, LabState lab) {
     }
 
     /** A server keeps its release; a new one gets the oldest that runs. */
-    private ServerBinary binary(ServerModel server) {
-        LocalServer like = lab.servers().stream()
+    private ServerBinary binaryFor(ServerModel server) {
+        LocalServer model = lab.servers().stream()
                 .filter(s -> s.name().equals(server.name()) && s.role() == server.role())
                 .findFirst()
                 .or(() -> lab.servers().stream().min(Comparator.comparing(LocalServer::version)))
                 .orElseThrow();
-        return new ServerBinary(like.binary(), like.version(), Origin.CACHE);
+        return new ServerBinary(model.binary(), model.version(), Origin.CACHE);
     }
 }

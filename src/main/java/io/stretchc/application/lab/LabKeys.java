@@ -7,7 +7,7 @@ import java.security.SecureRandom;
 /** Generates the secrets of labs. */
 public final class LabKeys {
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
-    private static final int LENGTH = 28; // of 52 letters: 159 bits
+    private static final int PASSWORD_LETTERS = 28; // of 52 letters: 159 bits
 
     private LabKeys() {}
 
@@ -15,7 +15,9 @@ public final class LabKeys {
     public static LabPlan.Secrets fresh() {
         // nats-server parses the value of a variable: it must not begin like a number or end like a unit
         var password = new StringBuilder("x");
-        new SecureRandom().ints(LENGTH, 0, ALPHABET.length()).forEach(i -> password.append(ALPHABET.charAt(i)));
+        new SecureRandom()
+                .ints(PASSWORD_LETTERS, 0, ALPHABET.length())
+                .forEach(i -> password.append(ALPHABET.charAt(i)));
         return new LabPlan.Secrets(password.toString(), KeyFiles.freshUser());
     }
 }

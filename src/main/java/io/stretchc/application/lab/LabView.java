@@ -35,16 +35,16 @@ public final class LabView {
     private static String text(LabState lab, Screen screen) {
         Map<LocalServer, ProcessHandle> running = Processes.of(lab.servers());
         Columns table = screen.table().add("server", "role", "site", "version", "state", "pid", "address");
-        for (LocalServer s : shown(lab.servers(), running.keySet())) {
-            ProcessHandle process = running.get(s);
+        for (LocalServer server : listedServers(lab.servers(), running.keySet())) {
+            ProcessHandle process = running.get(server);
             table.add(
-                    s.name().text(),
-                    s.role().title(),
-                    s.place(),
-                    s.version().toString(),
+                    server.name().text(),
+                    server.role().title(),
+                    server.place(),
+                    server.version().toString(),
                     process == null ? "stopped" : "running",
                     process == null ? "-" : Long.toString(process.pid()),
-                    s.host() + ":" + s.client());
+                    server.host() + ":" + server.client());
         }
         Distance distance = lab.distance();
         return Messages.text(
@@ -54,15 +54,15 @@ public final class LabView {
                 + (distance == null
                         ? ""
                         : "distance between sites: " + distance.text() + "; clients: "
-                                + String.join(" ", lab.amongClients()) + " COMMAND\n")
+                                + String.join(" ", lab.clientCommandPrefix()) + " COMMAND\n")
                 + table.text("  ")
-                + cuts(lab, running.keySet()).stream()
+                + describePartitions(lab, running.keySet()).stream()
                         .map(c -> "cut: " + c + "\n")
                         .collect(Collectors.joining());
     }
 
     /** What runs, and servers that do not: neither under their own configuration nor still under that of a replacement. */
-    static List<LocalServer> shown(List<LocalServer> all, Collection<LocalServer> running) {
+    static List<LocalServer> listedServers(List<LocalServer> all, Collection<LocalServer> running) {
         return all.stream()
                 .filter(s -> running.contains(s)
                         || (s.role() == Role.SERVER
@@ -71,23 +71,31 @@ public final class LabView {
     }
 
     /** Returns the cuts between running servers; servers that are cut from the same others are grouped. */
-    private static List<String> cuts(LabState lab, Collection<LocalServer> running) {
+    private static List<String> describePartitions(LabState lab, Collection<LocalServer> running) {
         var names = new TreeSet<String>();
         running.forEach(s -> names.add(s.label()));
-        var others = new TreeMap<String, TreeSet<String>>();
+        var unreachablePeers = new TreeMap<String, TreeSet<String>>();
         for (List<String> cut : lab.cuts()) {
             if (names.containsAll(cut)) {
-                others.computeIfAbsent(cut.get(0), n -> new TreeSet<>()).add(cut.get(1));
-                others.computeIfAbsent(cut.get(1), n -> new TreeSet<>()).add(cut.get(0));
+                unreachablePeers
+                        .computeIfAbsent(cut.get(0), n -> new TreeSet<>())
+                        .add(cut.get(1));
+                unreachablePeers
+                        .computeIfAbsent(cut.get(1), n -> new TreeSet<>())
+                        .add(cut.get(0));
             }
         }
         var sides = new TreeMap<String, TreeSet<String>>();
-        others.forEach((name, far) -> sides.computeIfAbsent(String.join(", ", far), n -> new TreeSet<>())
-                .add(name));
+        unreachablePeers.forEach(
+                (name, otherSide) -> sides.computeIfAbsent(String.join(", ", otherSide), n -> new TreeSet<>())
+                        .add(name));
         var lines = new TreeSet<String>();
-        sides.forEach((far, near) -> {
-            String mine = String.join(", ", near);
-            lines.add(mine.compareTo(far) < 0 ? mine + " | " + far : far + " | " + mine);
+        sides.forEach((otherSide, thisSide) -> {
+            String thisSideText = String.join(", ", thisSide);
+            lines.add(
+                    thisSideText.compareTo(otherSide) < 0
+                            ? thisSideText + " | " + otherSide
+                            : otherSide + " | " + thisSideText);
         });
         return List.copyOf(lines);
     }

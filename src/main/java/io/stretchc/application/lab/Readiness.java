@@ -34,44 +34,44 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Readiness {
     /** The longest silence of a server on this machine. */
-    private static final Duration QUIET = Duration.ofMillis(250);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(250);
 
-    static final Duration PAUSE = Duration.ofMillis(150);
-    private static final Duration STUCK = Duration.ofSeconds(12);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(150);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(12);
 
     private final Console console;
     private final Lab lab;
-    private final List<String> connected;
-    private final Timeouts patience;
+    private final List<String> gatewayClusters;
+    private final Timeouts timeouts;
     private final Instant deadline;
-    private Instant since;
-    private String said = "";
+    private Instant lastProgress;
+    private String lastUnmetCondition = "";
 
     /**
      * A wait.
      *
-     * @param connected clusters that must answer too: of two meta groups that have streams when they meet, one loses them
+     * @param gatewayClusters clusters that must answer too: of two meta groups that have streams when they meet, one loses them
      */
-    public Readiness(Console console, Lab lab, Duration limit, List<String> connected) {
+    public Readiness(Console console, Lab lab, Duration timeout, List<String> gatewayClusters) {
         this.console = console;
         this.lab = lab;
-        this.connected = List.copyOf(connected);
-        this.patience = patience(lab.state().distance());
-        this.since = console.clock().now();
-        this.deadline = since.plus(limit);
+        this.gatewayClusters = List.copyOf(gatewayClusters);
+        this.timeouts = timeouts(lab.state().distance());
+        this.lastProgress = console.clock().now();
+        this.deadline = lastProgress.plus(timeout);
     }
 
     /** Short waits, since a server that does not answer is asked again. */
-    private static Timeouts patience(@Nullable Distance distance) {
-        Duration quiet = distance == null ? QUIET : QUIET.plus(distance.roundTrip());
-        return new Timeouts(quiet, Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(8), 4);
+    private static Timeouts timeouts(@Nullable Distance distance) {
+        Duration quietPeriod = distance == null ? QUIET_PERIOD : QUIET_PERIOD.plus(distance.roundTrip());
+        return new Timeouts(quietPeriod, Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(8), 4);
     }
 
     /** Waits for the clusters of these servers, as {@link #await(LabState.Cluster, List, boolean)} does for one. */
-    public void await(List<LocalServer> started, boolean only) throws LocalServerException {
+    public void await(List<LocalServer> started, boolean othersMayBeDown) throws LocalServerException {
         for (LabState.Cluster cluster : lab.state().clusters()) {
             if (started.stream().anyMatch(s -> s.cluster().equals(cluster.name()))) {
-                await(cluster, started, only);
+                await(cluster, started, othersMayBeDown);
             }
         }
     }
@@ -80,80 +80,81 @@ public final class Readiness {
      * Waits for a cluster.
      *
      * @param started servers that must run
-     * @param only whether others may be away on purpose; otherwise, those that run already must be ready too
+     * @param othersMayBeDown whether others may be away on purpose; otherwise, those that run already must be ready too
      * @throws LabFault when a server ended, or time is up; the message says what is missing
      */
-    public void await(LabState.Cluster cluster, List<LocalServer> started, boolean only) throws LocalServerException {
+    public void await(LabState.Cluster cluster, List<LocalServer> started, boolean othersMayBeDown)
+            throws LocalServerException {
         var needed = new LinkedHashSet<>(started);
-        if (!only) {
+        if (!othersMayBeDown) {
             needed.addAll(Processes.of(lab.state().servers()).keySet());
         }
         List<LocalServer> servers =
                 needed.stream().filter(s -> s.cluster().equals(cluster.name())).toList();
         var restarted = new HashSet<ServerName>();
         while (true) {
-            Look look = look(cluster, servers);
-            if (look.wanting.isEmpty()) {
+            Observation observation = look(cluster, servers);
+            if (observation.unmetCondition.isEmpty()) {
                 return;
             }
-            if (only && look.snapshot != null && tooFew(look.snapshot)) {
+            if (othersMayBeDown && observation.snapshot != null && lacksMetaQuorum(observation.snapshot)) {
                 console.say("  not waiting, because too few servers run for a meta leader");
                 return;
             }
-            stillRunning(servers);
-            if (look.snapshot != null
-                    && look.outside != null
-                    && since.plus(STUCK).isBefore(console.clock().now())) {
-                notRemoved(look.snapshot, servers);
-                if (restarted.add(look.outside)) {
-                    restart(servers, look.outside);
+            checkStillRunning(servers);
+            if (observation.snapshot != null
+                    && observation.staleMetaPeer != null
+                    && lastProgress.plus(STALL_TIMEOUT).isBefore(console.clock().now())) {
+                checkNotRemoved(observation.snapshot, servers);
+                if (restarted.add(observation.staleMetaPeer)) {
+                    restart(servers, observation.staleMetaPeer);
                 }
             }
             if (console.clock().now().isAfter(deadline)) {
                 throw LocalServerException.unreachable("Cluster " + Messages.of(cluster.name())
-                        + " did not become ready in time. What did not come true: " + look.wanting
+                        + " did not become ready in time. What did not come true: " + observation.unmetCondition
                         + ". The lab keeps running. See `stretchc lab status` and `stretchc lab logs`, or end it with"
                         + " `stretchc lab down`.");
             }
-            console.pause(PAUSE);
+            console.pause(POLL_INTERVAL);
         }
     }
 
     /** Returns whether more members of the meta group are away than it can do without. */
-    private static boolean tooFew(ClusterSnapshot seen) {
-        return seen.meta().now().leader() == null
-                && seen.meta().size() > 0
-                && seen.members().size() < seen.meta().majority();
+    private static boolean lacksMetaQuorum(ClusterSnapshot snapshot) {
+        return snapshot.meta().now().leader() == null
+                && snapshot.meta().size() > 0
+                && snapshot.members().size() < snapshot.meta().majority();
     }
 
     /**
      * One observation.
      *
-     * @param wanting what the lab waits for, as half a sentence; empty when everything is ready
-     * @param outside a server that runs and is not a current member of the meta group
+     * @param unmetCondition what the lab waits for, as half a sentence; empty when everything is ready
+     * @param staleMetaPeer a server that runs and is not a current member of the meta group
      */
-    private record Look(
+    private record Observation(
             @Nullable ClusterSnapshot snapshot,
-            String wanting,
-            @Nullable ServerName outside) {}
+            String unmetCondition,
+            @Nullable ServerName staleMetaPeer) {}
 
-    private Look look(LabState.Cluster cluster, List<LocalServer> servers) {
-        Look look;
+    private Observation look(LabState.Cluster cluster, List<LocalServer> servers) {
+        Observation observation;
         try (var live = LiveCluster.connect(console.clock(), Labs.logins(lab.state(), cluster))) {
-            look = look(
-                    live.observe(expected(cluster, servers), patience),
+            observation = look(
+                    live.observe(expected(cluster, servers), timeouts),
                     servers.stream().map(LocalServer::name).toList());
         } catch (QueryFault e) {
-            look = new Look(null, "a server takes connections", null);
+            observation = new Observation(null, "a server takes connections", null);
         }
-        if (!look.wanting.equals(said)) {
-            said = look.wanting;
-            since = console.clock().now();
-            if (!said.isEmpty()) {
-                console.waits(said);
+        if (!observation.unmetCondition.equals(lastUnmetCondition)) {
+            lastUnmetCondition = observation.unmetCondition;
+            lastProgress = console.clock().now();
+            if (!lastUnmetCondition.isEmpty()) {
+                console.waits(lastUnmetCondition);
             }
         }
-        return look;
+        return observation;
     }
 
     private static Expected expected(LabState.Cluster cluster, List<LocalServer> servers) {
@@ -163,41 +164,44 @@ public final class Readiness {
     }
 
     /** The conditions are in the order in which they come true. */
-    private Look look(ClusterSnapshot seen, List<ServerName> names) {
-        if (!new ServerCondition.Running(names).holds(seen)) {
-            return new Look(seen, new ServerCondition.Running(names).open(seen), null);
+    private Observation look(ClusterSnapshot snapshot, List<ServerName> names) {
+        if (!new ServerCondition.Running(names).holds(snapshot)) {
+            return new Observation(snapshot, new ServerCondition.Running(names).open(snapshot), null);
         }
-        List<String> apart = connected.stream()
-                .filter(c -> seen.servers().stream().noneMatch(s -> s.cluster().equals(c)))
+        List<String> unreachableClusters = gatewayClusters.stream()
+                .filter(c ->
+                        snapshot.servers().stream().noneMatch(s -> s.cluster().equals(c)))
                 .toList();
-        if (!apart.isEmpty() && seen.cluster().equals(lab.state().backbone().name())) {
-            return new Look(seen, "the gateway to the cluster " + Messages.all(apart) + " is open", null);
+        if (!unreachableClusters.isEmpty()
+                && snapshot.cluster().equals(lab.state().backbone().name())) {
+            return new Observation(
+                    snapshot, "the gateway to the cluster " + Messages.all(unreachableClusters) + " is open", null);
         }
-        if (!new MetaCondition.MetaLed().holds(seen)) {
-            return new Look(seen, new MetaCondition.MetaLed().sentence(), null);
+        if (!new MetaCondition.MetaLed().holds(snapshot)) {
+            return new Observation(snapshot, new MetaCondition.MetaLed().sentence(), null);
         }
-        List<ServerName> voters = seen.voters().stream()
+        List<ServerName> voters = snapshot.voters().stream()
                 .filter(s -> s.jetstream() != ServerState.JetStream.DISABLED)
                 .map(ServerState::name)
                 .filter(names::contains)
                 .toList();
         var current = new MetaCondition.MetaCurrent(voters);
         return voters.stream()
-                .filter(n -> !current.holds(seen, n))
+                .filter(n -> !current.holds(snapshot, n))
                 .findFirst()
-                .map(n -> new Look(seen, current.open(seen), n))
-                .orElseGet(() -> new Look(seen, streams(seen, names), null));
+                .map(n -> new Observation(snapshot, current.open(snapshot), n))
+                .orElseGet(() -> new Observation(snapshot, unmetStreamCondition(snapshot, names), null));
     }
 
     /** What is not ready yet in the streams with a replica on these servers. */
-    private static String streams(ClusterSnapshot seen, List<ServerName> names) {
-        for (StreamState stream : seen.streams()) {
+    private static String unmetStreamCondition(ClusterSnapshot snapshot, List<ServerName> names) {
+        for (StreamState stream : snapshot.streams()) {
             if (stream.members().stream().noneMatch(m -> m.on(names))) {
                 continue;
             }
             String title = "the stream " + Messages.of(stream.account() + "/" + stream.name());
             long alive = stream.members().stream()
-                    .filter(m -> m.name() != null && seen.server(m.name()).isPresent())
+                    .filter(m -> m.name() != null && snapshot.server(m.name()).isPresent())
                     .count();
             if (alive <= stream.members().size() / 2) {
                 continue; // more replicas are away than the stream can do without: waiting does not help
@@ -216,7 +220,7 @@ public final class Readiness {
         return "";
     }
 
-    private void stillRunning(List<LocalServer> servers) throws LocalServerException {
+    private void checkStillRunning(List<LocalServer> servers) throws LocalServerException {
         var running = Processes.of(servers).keySet();
         for (LocalServer server : servers) {
             if (!running.contains(server)) {
@@ -229,17 +233,18 @@ public final class Readiness {
     }
 
     /** Checks that the meta group still counts the servers that ran before. It does not admit those that a plan removed. */
-    private void notRemoved(ClusterSnapshot seen, List<LocalServer> servers) throws LocalServerException {
+    private void checkNotRemoved(ClusterSnapshot snapshot, List<LocalServer> servers) throws LocalServerException {
         List<ServerName> removed = servers.stream()
-                .filter(lab::ranBefore)
+                .filter(lab::hasRunBefore)
                 .map(LocalServer::name)
-                .filter(n -> !seen.meta().counts(n))
+                .filter(n -> !snapshot.meta().counts(n))
                 .toList();
         if (!removed.isEmpty()) {
-            boolean one = removed.size() == 1;
-            throw LocalServerException.unreachable(Messages.all(removed) + (one ? " runs, but was" : " run, but were")
-                    + " removed from the meta group, probably by a recovery."
-                    + " `stretchc status` says how to bring " + (one ? "it" : "them") + " back.");
+            boolean single = removed.size() == 1;
+            throw LocalServerException.unreachable(
+                    Messages.all(removed) + (single ? " runs, but was" : " run, but were")
+                            + " removed from the meta group, probably by a recovery."
+                            + " `stretchc status` says how to bring " + (single ? "it" : "them") + " back.");
         }
     }
 
@@ -247,13 +252,13 @@ public final class Readiness {
      * Restarts a server. On a busy machine, a server of release 2.10.27 can start without learning the subject on which
      * the meta leader takes its answers. It becomes a current member only after another start.
      */
-    private void restart(List<LocalServer> servers, ServerName outside) throws LocalServerException {
-        console.say("  restarting " + Messages.of(outside)
+    private void restart(List<LocalServer> servers, ServerName stalePeer) throws LocalServerException {
+        console.say("  restarting " + Messages.of(stalePeer)
                 + ": it runs, but has not become a current member of the meta group. This can"
                 + " happen when the machine is busy.");
-        List<LocalServer> one =
-                servers.stream().filter(s -> s.name().equals(outside)).toList();
-        Processes.end(one.get(0));
-        lab.start(one);
+        List<LocalServer> matching =
+                servers.stream().filter(s -> s.name().equals(stalePeer)).toList();
+        Processes.end(matching.get(0));
+        lab.start(matching);
     }
 }

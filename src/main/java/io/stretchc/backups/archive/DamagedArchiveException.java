@@ -12,7 +12,7 @@ public final class DamagedArchiveException extends IOException {
         super(message);
     }
 
-    static DamagedArchiveException misshapen() {
+    static DamagedArchiveException malformed() {
         return new DamagedArchiveException("is not what a nats-server writes");
     }
 }

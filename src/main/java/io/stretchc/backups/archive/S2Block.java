@@ -11,11 +11,11 @@ final class S2Block {
 
     private final byte[] in;
     private final int end;
-    private int at;
+    private int position;
 
-    private S2Block(byte[] in, int at, int end) {
+    private S2Block(byte[] in, int position, int end) {
         this.in = in;
-        this.at = at;
+        this.position = position;
         this.end = end;
     }
 
@@ -26,82 +26,82 @@ final class S2Block {
      * @return the number of bytes written to {@code out}
      */
     static int decode(byte[] in, int begin, int end, byte[] out) throws DamagedArchiveException {
-        return new S2Block(in, begin, end).into(out);
+        return new S2Block(in, begin, end).decodeInto(out);
     }
 
     /** The unpacked size that the block states, in bytes. */
-    static long length(byte[] in, int begin, int end) throws DamagedArchiveException {
-        return new S2Block(in, begin, end).length();
+    static long decodedLength(byte[] in, int begin, int end) throws DamagedArchiveException {
+        return new S2Block(in, begin, end).decodedLength();
     }
 
-    private long length() throws DamagedArchiveException {
+    private long decodedLength() throws DamagedArchiveException {
         long length = 0;
         int shift = 0;
-        int b;
+        int nextByte;
         do {
-            b = next();
-            length |= (long) (b & 0x7f) << shift;
+            nextByte = readByte();
+            length |= (long) (nextByte & 0x7f) << shift;
             shift += 7;
-        } while (b >= 0x80 && shift < 35);
+        } while (nextByte >= 0x80 && shift < 35);
         return length;
     }
 
-    private int into(byte[] out) throws DamagedArchiveException {
-        long length = length();
+    private int decodeInto(byte[] out) throws DamagedArchiveException {
+        long length = decodedLength();
         if (length > out.length) {
-            throw bad();
+            throw corrupt();
         }
-        int wanted = (int) length;
-        int made = 0;
+        int expectedLength = (int) length;
+        int written = 0;
         int offset = 0;
-        while (at < end) {
-            int tag = next();
-            int kind = tag & 3;
-            int run;
-            if (kind == LITERAL) {
-                run = literal(tag >> 2);
-                if (run < 0 || run > end - at || run > wanted - made) {
-                    throw bad();
+        while (position < end) {
+            int tag = readByte();
+            int tagType = tag & 3;
+            int runLength;
+            if (tagType == LITERAL) {
+                runLength = literalLength(tag >> 2);
+                if (runLength < 0 || runLength > end - position || runLength > expectedLength - written) {
+                    throw corrupt();
                 }
-                System.arraycopy(in, at, out, made, run);
-                at += run;
-                made += run;
+                System.arraycopy(in, position, out, written, runLength);
+                position += runLength;
+                written += runLength;
                 continue;
             }
-            if (kind == COPY_1) {
-                int near = ((tag & 0xe0) << 3) | next();
-                run = (tag >> 2) & 7;
-                if (near == 0) {
-                    run = repeated(run);
+            if (tagType == COPY_1) {
+                int shortOffset = ((tag & 0xe0) << 3) | readByte();
+                runLength = (tag >> 2) & 7;
+                if (shortOffset == 0) {
+                    runLength = repeatLength(runLength);
                 } else {
-                    offset = near;
+                    offset = shortOffset;
                 }
-                run += 4;
+                runLength += 4;
             } else {
-                run = 1 + (tag >> 2);
-                offset = little(kind == COPY_2 ? 2 : 4);
+                runLength = 1 + (tag >> 2);
+                offset = readLittleEndian(tagType == COPY_2 ? 2 : 4);
             }
-            if (offset <= 0 || offset > made || run > wanted - made) {
-                throw bad();
+            if (offset <= 0 || offset > written || runLength > expectedLength - written) {
+                throw corrupt();
             }
-            copy(out, made, offset, run);
-            made += run;
+            copy(out, written, offset, runLength);
+            written += runLength;
         }
-        if (made != wanted) {
-            throw bad();
+        if (written != expectedLength) {
+            throw corrupt();
         }
-        return made;
+        return written;
     }
 
-    private int literal(int code) throws DamagedArchiveException {
-        return code < 60 ? code + 1 : little(code - 59) + 1;
+    private int literalLength(int code) throws DamagedArchiveException {
+        return code < 60 ? code + 1 : readLittleEndian(code - 59) + 1;
     }
 
-    private int repeated(int code) throws DamagedArchiveException {
+    private int repeatLength(int code) throws DamagedArchiveException {
         return switch (code) {
-            case 5 -> little(1) + 4;
-            case 6 -> little(2) + (1 << 8);
-            case 7 -> little(3) + (1 << 16);
+            case 5 -> readLittleEndian(1) + 4;
+            case 6 -> readLittleEndian(2) + (1 << 8);
+            case 7 -> readLittleEndian(3) + (1 << 16);
             default -> code;
         };
     }
@@ -110,32 +110,32 @@ final class S2Block {
      * Copies bytes. The source and the destination may overlap, so that bytes written by this copy are copied again;
      * these are copied one by one.
      */
-    private static void copy(byte[] out, int to, int offset, int run) {
-        if (run <= offset) {
-            System.arraycopy(out, to - offset, out, to, run);
+    private static void copy(byte[] out, int position, int offset, int runLength) {
+        if (runLength <= offset) {
+            System.arraycopy(out, position - offset, out, position, runLength);
             return;
         }
-        for (int i = to; i < to + run; i++) {
+        for (int i = position; i < position + runLength; i++) {
             out[i] = out[i - offset];
         }
     }
 
-    private int little(int bytes) throws DamagedArchiveException {
+    private int readLittleEndian(int bytes) throws DamagedArchiveException {
         int value = 0;
         for (int i = 0; i < bytes; i++) {
-            value |= next() << (8 * i);
+            value |= readByte() << (8 * i);
         }
         return value;
     }
 
-    private int next() throws DamagedArchiveException {
-        if (at >= end) {
-            throw bad();
+    private int readByte() throws DamagedArchiveException {
+        if (position >= end) {
+            throw corrupt();
         }
-        return in[at++] & 0xff;
+        return in[position++] & 0xff;
     }
 
-    private static DamagedArchiveException bad() {
+    private static DamagedArchiveException corrupt() {
         return new DamagedArchiveException("holds a block that cannot be unpacked");
     }
 }

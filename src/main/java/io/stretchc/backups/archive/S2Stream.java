@@ -11,37 +11,37 @@ import java.util.zip.CRC32C;
  * blocks.
  */
 final class S2Stream extends InputStream {
-    private static final int USUAL = 1 << 12;
-    private static final int LARGEST = 4 << 20;
+    private static final int INITIAL_BUFFER_BYTES = 1 << 12;
+    private static final int MAX_BLOCK_BYTES = 4 << 20;
     /** A block that cannot be compressed is a few bytes longer. */
-    private static final int LARGEST_CHUNK = LARGEST + LARGEST / 6 + 64;
+    private static final int MAX_CHUNK_BYTES = MAX_BLOCK_BYTES + MAX_BLOCK_BYTES / 6 + 64;
 
     private static final int COMPRESSED = 0x00;
-    private static final int PLAIN = 0x01;
-    private static final int NAME = 0xff;
+    private static final int UNCOMPRESSED = 0x01;
+    private static final int STREAM_IDENTIFIER = 0xff;
     private static final int FIRST_SKIPPABLE = 0x80;
-    private static final byte[][] NAMES = {
+    private static final byte[][] IDENTIFIERS = {
         {'S', '2', 's', 'T', 'w', 'O'}, {'s', 'N', 'a', 'P', 'p', 'Y'},
     };
 
     private final InputStream in;
-    private final LongConsumer unpacked;
-    private byte[] chunk = new byte[USUAL];
-    private byte[] block = new byte[USUAL];
+    private final LongConsumer progress;
+    private byte[] chunk = new byte[INITIAL_BUFFER_BYTES];
+    private byte[] block = new byte[INITIAL_BUFFER_BYTES];
     private final byte[] header = new byte[4];
     private final CRC32C crc = new CRC32C();
-    private boolean named;
-    private int at;
+    private boolean identified;
+    private int position;
     private int end;
 
     /**
      * Creates a stream.
      *
-     * @param unpacked receives the number of bytes of each chunk
+     * @param progress receives the number of bytes of each chunk
      */
-    S2Stream(InputStream in, LongConsumer unpacked) {
+    S2Stream(InputStream in, LongConsumer progress) {
         this.in = in;
-        this.unpacked = unpacked;
+        this.progress = progress;
     }
 
     @Override
@@ -52,100 +52,102 @@ final class S2Stream extends InputStream {
 
     /** The next bytes; -1 at the end, which must be the end of a chunk. */
     @Override
-    public int read(byte[] to, int offset, int length) throws IOException {
-        while (at == end) {
-            if (!fill()) {
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+        while (position == end) {
+            if (!readChunk()) {
                 return -1;
             }
         }
-        int n = Math.min(length, end - at);
-        System.arraycopy(block, at, to, offset, n);
-        at += n;
-        return n;
+        int count = Math.min(length, end - position);
+        System.arraycopy(block, position, buffer, offset, count);
+        position += count;
+        return count;
     }
 
-    private static DamagedArchiveException cut() {
+    private static DamagedArchiveException truncated() {
         return new DamagedArchiveException("is cut off");
     }
 
     /** Unpacks the next chunk, which may be empty. Returns whether there was one. */
-    private boolean fill() throws IOException {
-        int n = in.readNBytes(header, 0, header.length);
-        if (n == 0) {
+    private boolean readChunk() throws IOException {
+        int count = in.readNBytes(header, 0, header.length);
+        if (count == 0) {
             return false;
         }
-        if (n < header.length) {
-            throw cut();
+        if (count < header.length) {
+            throw truncated();
         }
-        int kind = header[0] & 0xff;
+        int chunkType = header[0] & 0xff;
         int length = (header[1] & 0xff) | ((header[2] & 0xff) << 8) | ((header[3] & 0xff) << 16);
-        if (!named && kind != NAME) {
+        if (!identified && chunkType != STREAM_IDENTIFIER) {
             throw new DamagedArchiveException("is not an S2 stream");
         }
-        if (length > LARGEST_CHUNK && kind < FIRST_SKIPPABLE) {
+        if (length > MAX_CHUNK_BYTES && chunkType < FIRST_SKIPPABLE) {
             throw new DamagedArchiveException("holds a chunk that is too large");
         }
-        if (kind >= FIRST_SKIPPABLE && kind != NAME) {
+        if (chunkType >= FIRST_SKIPPABLE && chunkType != STREAM_IDENTIFIER) {
             if (in.readNBytes(length).length < length) { // read, not skipped: the caller hashes all bytes
-                throw cut();
+                throw truncated();
             }
             return true;
         }
         if (chunk.length < length) {
-            chunk = new byte[Math.min(LARGEST_CHUNK, length * 2)];
+            chunk = new byte[Math.min(MAX_CHUNK_BYTES, length * 2)];
         }
         if (in.readNBytes(chunk, 0, length) < length) {
-            throw cut();
+            throw truncated();
         }
-        if (kind == NAME) {
-            name(length);
+        if (chunkType == STREAM_IDENTIFIER) {
+            checkIdentifier(length);
             return true;
         }
-        if (kind > PLAIN || length < 4) {
+        if (chunkType > UNCOMPRESSED || length < 4) {
             throw new DamagedArchiveException("holds a chunk of an unknown type");
         }
-        unpack(kind, length);
+        unpack(chunkType, length);
         return true;
     }
 
-    private void name(int length) throws DamagedArchiveException {
-        for (byte[] name : NAMES) {
-            named |= length == name.length && java.util.Arrays.equals(chunk, 0, length, name, 0, length);
+    private void checkIdentifier(int length) throws DamagedArchiveException {
+        for (byte[] identifier : IDENTIFIERS) {
+            identified |=
+                    length == identifier.length && java.util.Arrays.equals(chunk, 0, length, identifier, 0, length);
         }
-        if (!named) {
+        if (!identified) {
             throw new DamagedArchiveException("is not an S2 stream");
         }
     }
 
-    private void reserve(long size) throws DamagedArchiveException {
-        if (size > LARGEST) {
+    private void ensureBlockCapacity(long size) throws DamagedArchiveException {
+        if (size > MAX_BLOCK_BYTES) {
             throw new DamagedArchiveException("holds a chunk that is too large");
         }
         if (size > block.length) {
-            block = new byte[(int) Math.min(LARGEST, size * 2)];
+            block = new byte[(int) Math.min(MAX_BLOCK_BYTES, size * 2)];
         }
     }
 
-    private void unpack(int kind, int length) throws DamagedArchiveException {
+    private void unpack(int chunkType, int length) throws DamagedArchiveException {
         int size;
-        if (kind == COMPRESSED) {
-            reserve(S2Block.length(chunk, 4, length));
+        if (chunkType == COMPRESSED) {
+            ensureBlockCapacity(S2Block.decodedLength(chunk, 4, length));
             size = S2Block.decode(chunk, 4, length, block);
         } else {
             size = length - 4;
-            reserve(size);
+            ensureBlockCapacity(size);
             System.arraycopy(chunk, 4, block, 0, size);
         }
         crc.reset();
         crc.update(block, 0, size);
-        int sum = (int) crc.getValue();
-        int masked = ((sum >>> 15) | (sum << 17)) + 0xa282ead8;
-        int said = (chunk[0] & 0xff) | ((chunk[1] & 0xff) << 8) | ((chunk[2] & 0xff) << 16) | ((chunk[3] & 0xff) << 24);
-        if (masked != said) {
+        int checksum = (int) crc.getValue();
+        int masked = ((checksum >>> 15) | (checksum << 17)) + 0xa282ead8;
+        int storedChecksum =
+                (chunk[0] & 0xff) | ((chunk[1] & 0xff) << 8) | ((chunk[2] & 0xff) << 16) | ((chunk[3] & 0xff) << 24);
+        if (masked != storedChecksum) {
             throw new DamagedArchiveException("was changed: a checksum in it is wrong");
         }
-        at = 0;
+        position = 0;
         end = size;
-        unpacked.accept(size);
+        progress.accept(size);
     }
 }

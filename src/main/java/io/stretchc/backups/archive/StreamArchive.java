@@ -21,82 +21,88 @@ import java.util.function.LongConsumer;
  */
 public final class StreamArchive {
     private static final byte[] MAGIC = "NATSARC1".getBytes(StandardCharsets.US_ASCII);
-    private static final int LONGEST_NAME = 1 << 20;
+    private static final int MAX_NAME_BYTES = 1 << 20;
 
     private StreamArchive() {}
 
     /** Reads an archive and leaves the stream at its end. */
-    public static Contents check(InputStream in) throws IOException, DamagedArchiveException {
+    public static ArchiveContents check(InputStream in) throws IOException, DamagedArchiveException {
         return check(in, bytes -> {});
     }
 
     /**
      * Reads an archive.
      *
-     * @param unpacked receives the number of bytes of each chunk
+     * @param progress receives the number of bytes of each chunk
      */
-    public static Contents check(InputStream in, LongConsumer unpacked) throws IOException, DamagedArchiveException {
-        var archive = new PushbackInputStream(new S2Stream(in, unpacked), MAGIC.length);
-        byte[] first = archive.readNBytes(MAGIC.length);
-        if (first.length == 0) {
+    public static ArchiveContents check(InputStream in, LongConsumer progress)
+            throws IOException, DamagedArchiveException {
+        var archive = new PushbackInputStream(new S2Stream(in, progress), MAGIC.length);
+        byte[] magic = archive.readNBytes(MAGIC.length);
+        if (magic.length == 0) {
             throw new DamagedArchiveException("is empty");
         }
         try {
-            if (Arrays.equals(first, MAGIC)) {
-                return messages(new DataInputStream(archive));
+            if (Arrays.equals(magic, MAGIC)) {
+                return readMessageList(new DataInputStream(archive));
             }
-            archive.unread(first);
-            return new TarWalk(new DataInputStream(archive)).walk();
+            archive.unread(magic);
+            return new TarReader(new DataInputStream(archive)).readToEnd();
         } catch (EOFException e) {
             throw new DamagedArchiveException("is cut off");
         } catch (NumberFormatException e) {
-            throw DamagedArchiveException.misshapen();
+            throw DamagedArchiveException.malformed();
         }
     }
 
-    private static Contents messages(DataInputStream archive) throws IOException, DamagedArchiveException {
+    private static ArchiveContents readMessageList(DataInputStream archive)
+            throws IOException, DamagedArchiveException {
         var consumers = new TreeSet<String>();
         long count = 0;
-        long last = 0;
-        boolean state = false;
+        long lastSequence = 0;
+        boolean hasState = false;
         byte[] name = new byte[256];
         while (true) {
-            long nameLength = varint(archive);
-            long time = varint(archive);
-            long sequence = varint(archive);
-            long head = varint(archive);
-            long body = varint(archive);
-            if (nameLength < 0 || nameLength > LONGEST_NAME || head < 0 || body < 0 || head + body < 0) {
-                throw DamagedArchiveException.misshapen();
+            long nameLength = readVarint(archive);
+            long time = readVarint(archive);
+            long sequence = readVarint(archive);
+            long headerBytes = readVarint(archive);
+            long bodyBytes = readVarint(archive);
+            if (nameLength < 0
+                    || nameLength > MAX_NAME_BYTES
+                    || headerBytes < 0
+                    || bodyBytes < 0
+                    || headerBytes + bodyBytes < 0) {
+                throw DamagedArchiveException.malformed();
             }
-            if (nameLength == 0 && time == 0 && sequence == 0 && head == 0 && body == 0) {
+            if (nameLength == 0 && time == 0 && sequence == 0 && headerBytes == 0 && bodyBytes == 0) {
                 break;
             }
             name = name.length < nameLength ? new byte[(int) nameLength] : name;
             archive.readFully(name, 0, (int) nameLength);
-            archive.skipNBytes(head + body);
+            archive.skipNBytes(headerBytes + bodyBytes);
             if (sequence != 0) {
-                if (!state || sequence <= last) {
-                    throw DamagedArchiveException.misshapen();
+                if (!hasState || sequence <= lastSequence) {
+                    throw DamagedArchiveException.malformed();
                 }
-                last = sequence;
+                lastSequence = sequence;
                 count++;
                 continue;
             }
             String path = new String(name, 0, (int) nameLength, StandardCharsets.UTF_8);
             if (path.equals("state.json")) {
-                state = true;
+                hasState = true;
             } else {
                 consumers.add(path.substring(path.lastIndexOf('/') + 1));
             }
         }
-        if (!state || archive.read() >= 0) {
-            throw DamagedArchiveException.misshapen();
+        if (!hasState || archive.read() >= 0) {
+            throw DamagedArchiveException.malformed();
         }
-        return new Contents(ArchiveFormat.MESSAGES, consumers, count, last);
+        return new ArchiveContents(ArchiveFormat.MESSAGES, consumers, count, lastSequence);
     }
 
-    private static long varint(DataInputStream archive) throws IOException {
+    private static long readVarint(DataInputStream archive) throws IOException {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             byte next = archive.readByte();
@@ -105,6 +111,6 @@ public final class StreamArchive {
                 return value;
             }
         }
-        throw DamagedArchiveException.misshapen();
+        throw DamagedArchiveException.malformed();
     }
 }

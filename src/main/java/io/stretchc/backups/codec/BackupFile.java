@@ -43,14 +43,14 @@ public record BackupFile(ObjectNode config, JsonNode state) {
                 .withObjectIndenter(indent)
                 .withArrayIndenter(indent);
         try {
-            return JSON.writer(printer).writeValueAsString(with(config));
+            return JSON.writer(printer).writeValueAsString(document(config));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree is written", e);
         }
     }
 
     /** The configuration of the stream, in one line of JSON. */
-    public String settings() {
+    public String configJson() {
         return config.toString();
     }
 
@@ -103,18 +103,18 @@ public record BackupFile(ObjectNode config, JsonNode state) {
      * @param replicas number of replicas; 0 to keep it
      */
     public String request(List<String> tags, int replicas) {
-        ObjectNode wanted = config.deepCopy();
+        ObjectNode restoredConfig = config.deepCopy();
         if (!tags.isEmpty()) {
-            ArrayNode list = wanted.withObjectProperty("placement").putArray("tags");
-            tags.forEach(list::add);
+            ArrayNode tagArray = restoredConfig.withObjectProperty("placement").putArray("tags");
+            tags.forEach(tagArray::add);
         }
         if (replicas > 0) {
-            wanted.put("num_replicas", replicas);
+            restoredConfig.put("num_replicas", replicas);
         }
-        return with(wanted).toString();
+        return document(restoredConfig).toString();
     }
 
-    private ObjectNode with(ObjectNode configuration) {
+    private ObjectNode document(ObjectNode configuration) {
         ObjectNode root = JSON.createObjectNode();
         root.set("config", configuration);
         root.set("state", state);

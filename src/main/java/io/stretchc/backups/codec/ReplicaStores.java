@@ -16,7 +16,7 @@ import java.util.List;
  * @param system a connection to the system account
  */
 public record ReplicaStores(ClusterQuery system) {
-    private static final Duration QUIET = Duration.ofMillis(300);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(300);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** The last sequence of each replica that reports the stream; empty if this user may not ask the servers. */
@@ -24,7 +24,7 @@ public record ReplicaStores(ClusterQuery system) {
         String request = JsonText.line(
                 JsonNodeFactory.instance.objectNode().put("account", account).put("streams", true));
         var sequences = new ArrayList<Long>();
-        for (String answer : system.askAll("$SYS.REQ.SERVER.PING.JSZ", request, QUIET, TIMEOUT)) {
+        for (String answer : system.askAll("$SYS.REQ.SERVER.PING.JSZ", request, QUIET_PERIOD, TIMEOUT)) {
             for (JsonNode details : JsonText.tree(answer).at("/data/account_details")) {
                 for (JsonNode replica : details.path("stream_detail")) {
                     if (replica.path("name").asText().equals(stream)) {

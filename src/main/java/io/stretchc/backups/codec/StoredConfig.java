@@ -8,13 +8,13 @@ import java.util.Optional;
 /**
  * The configuration of a stream in the store of a server.
  *
- * @param alone the request by which a server that runs alone creates the stream, without limits: no message may be removed for
+ * @param standaloneConfig the request by which a server that runs alone creates the stream, without limits: no message may be removed for
  *     its age
  * @param replicas the number of replicas that the stream had
  */
-public record StoredConfig(String alone, int replicas) {
+public record StoredConfig(String standaloneConfig, int replicas) {
     /** What would remove messages, ask other servers for some, or need a cluster. */
-    private static final List<String> LEFT_OUT = List.of("""
+    private static final List<String> OMITTED_SETTINGS = List.of("""
             Created allow_msg_schedules allow_msg_ttl consumer_limits discard_new_per_subject first_seq mirror
             placement republish sealed sources subject_delete_marker_ttl subject_transform template_owner""".split("\\s+"));
 
@@ -24,7 +24,7 @@ public record StoredConfig(String alone, int replicas) {
             return Optional.empty();
         }
         int replicas = config.path("num_replicas").asInt(1);
-        config.remove(LEFT_OUT);
+        config.remove(OMITTED_SETTINGS);
         config.put("num_replicas", 1)
                 .put("retention", "limits")
                 .put("discard", "old")

@@ -13,19 +13,19 @@ public enum ArchiveFormat {
     @JsonProperty("messages")
     MESSAGES("stream.arc.s2");
 
-    private final String file;
+    private final String fileName;
 
-    ArchiveFormat(String file) {
-        this.file = file;
+    ArchiveFormat(String fileName) {
+        this.fileName = fileName;
     }
 
     /** The name of the file, as in the {@code nats} CLI (0.5.1; earlier versions call both {@code stream.tar.s2}). */
-    public String file() {
-        return file;
+    public String fileName() {
+        return fileName;
     }
 
     /** Returns whether a server can restore it. */
-    public boolean restoredBy(ServerVersion version) {
+    public boolean isRestorableBy(ServerVersion version) {
         return this == TAR || ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(version);
     }
 }

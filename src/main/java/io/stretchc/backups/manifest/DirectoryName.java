@@ -11,18 +11,18 @@ import java.util.Optional;
  * digits for each of its bytes, so that no name leads to another directory.
  */
 public final class DirectoryName {
-    private static final String PLAIN = "-_.$@+=,~";
+    private static final String UNESCAPED_PUNCTUATION = "-_.$@+=,~";
 
     private DirectoryName() {}
 
     /** The directory of a name. */
     public static String of(String name) {
-        String text = Messages.percent(name, PLAIN);
+        String text = Messages.percent(name, UNESCAPED_PUNCTUATION);
         return text.isEmpty() ? "%" : text.replaceFirst("^[.]", "%2E");
     }
 
     /** The name that a directory stands for; null if the directory was not named by this class. */
-    public static Optional<String> read(String directory) {
+    public static Optional<String> decode(String directory) {
         if (directory.equals("%")) {
             return Optional.of("");
         }

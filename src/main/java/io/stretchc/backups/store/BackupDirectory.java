@@ -22,8 +22,8 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
     /** The place of unfinished backups. */
     static final String PARTIAL = ".partial";
 
-    private static final String FORMER = "former";
-    private static final String FRESH = "fresh";
+    private static final String PREVIOUS = "former";
+    private static final String STAGING = "fresh";
 
     /** Opens a directory, and creates it if it does not exist. */
     public static BackupDirectory open(String name) throws BackupException {
@@ -41,7 +41,7 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
     }
 
     /** The directory for the backup of a stream. */
-    public StoredBackup of(String account, String stream) {
+    public StoredBackup backupOf(String account, String stream) {
         return new StoredBackup(root.resolve(DirectoryName.of(account)).resolve(DirectoryName.of(stream)));
     }
 
@@ -49,51 +49,51 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
      * The manifest of a backup, if its files are as the manifest says. If an interrupted run had put the backup aside
      * to replace it, it is moved back first.
      */
-    public Optional<BackupManifest> whole(String account, String stream) throws BackupException {
-        StoredBackup stored = of(account, stream);
+    public Optional<BackupManifest> intactManifest(String account, String stream) throws BackupException {
+        StoredBackup stored = backupOf(account, stream);
         try {
-            Path former = partial(account, stream).resolve(FORMER);
-            if (Files.exists(former) && !Files.exists(stored.directory())) {
+            Path previous = partialDirectory(account, stream).resolve(PREVIOUS);
+            if (Files.exists(previous) && !Files.exists(stored.directory())) {
                 Files.createDirectories(parent(stored.directory()), OwnerOnly.directory());
-                AtomicFile.rename(former, stored.directory());
+                AtomicFile.rename(previous, stored.directory());
             }
         } catch (IOException e) {
             throw new BackupException("The backup in " + Messages.of(stored.directory())
                     + " was put aside by an interrupted run and cannot be moved back.");
         }
         try {
-            return stored.manifest().filter(stored::intact);
+            return stored.manifest().filter(stored::isIntact);
         } catch (BackupException e) {
             return Optional.empty(); // the backup is made anew
         }
     }
 
     /** Creates an empty directory for a new backup. */
-    Path fresh(String account, String stream) throws IOException {
-        Path fresh = partial(account, stream).resolve(FRESH);
-        AtomicFile.delete(fresh);
-        Files.createDirectories(fresh, OwnerOnly.directory());
-        return fresh;
+    Path createStaging(String account, String stream) throws IOException {
+        Path staging = partialDirectory(account, stream).resolve(STAGING);
+        AtomicFile.delete(staging);
+        Files.createDirectories(staging, OwnerOnly.directory());
+        return staging;
     }
 
     /** Moves a finished backup into its place; only then is the former backup deleted. */
     void publish(String account, String stream) throws IOException {
-        Path fresh = partial(account, stream).resolve(FRESH);
-        Path former = partial(account, stream).resolve(FORMER);
-        Path place = of(account, stream).directory();
-        Files.createDirectories(parent(place), OwnerOnly.directory());
-        AtomicFile.force(fresh);
-        if (Files.exists(place)) {
-            AtomicFile.delete(former);
-            AtomicFile.rename(place, former);
+        Path staging = partialDirectory(account, stream).resolve(STAGING);
+        Path previous = partialDirectory(account, stream).resolve(PREVIOUS);
+        Path destination = backupOf(account, stream).directory();
+        Files.createDirectories(parent(destination), OwnerOnly.directory());
+        AtomicFile.force(staging);
+        if (Files.exists(destination)) {
+            AtomicFile.delete(previous);
+            AtomicFile.rename(destination, previous);
         }
-        AtomicFile.rename(fresh, place);
-        AtomicFile.force(parent(place));
-        AtomicFile.delete(former);
-        AtomicFile.delete(partial(account, stream));
+        AtomicFile.rename(staging, destination);
+        AtomicFile.force(parent(destination));
+        AtomicFile.delete(previous);
+        AtomicFile.delete(partialDirectory(account, stream));
     }
 
-    private Path partial(String account, String stream) {
+    private Path partialDirectory(String account, String stream) {
         return root.resolve(PARTIAL).resolve(DirectoryName.of(account)).resolve(DirectoryName.of(stream));
     }
 
@@ -106,8 +106,8 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
         try {
             lock.close();
             AtomicFile.delete(root.resolve(PARTIAL).resolve("lock"));
-            try (Stream<Path> left = Files.walk(root.resolve(PARTIAL))) {
-                if (left.allMatch(Files::isDirectory)) {
+            try (Stream<Path> remaining = Files.walk(root.resolve(PARTIAL))) {
+                if (remaining.allMatch(Files::isDirectory)) {
                     AtomicFile.delete(root.resolve(PARTIAL));
                 }
             }

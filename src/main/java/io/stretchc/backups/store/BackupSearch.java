@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * the {@code nats} CLI does not record it.
  */
 public final class BackupSearch {
-    private static final int DEEPEST = 8;
+    private static final int MAX_DEPTH = 8;
 
     private BackupSearch() {}
 
@@ -28,11 +28,12 @@ public final class BackupSearch {
      * A possible backup.
      *
      * @param account empty if it is unknown
-     * @param told whether a manifest tells the account, and not only the directory around the backup
+     * @param hasManifest whether a manifest tells the account, and not only the directory around the backup
      * @param made when it was made, according to its manifest or else the time of its file
      * @param fault why it cannot be used; empty if no fault was found yet
      */
-    public record Found(StoredBackup backup, String account, boolean told, String stream, Instant made, String fault) {}
+    public record Found(
+            StoredBackup backup, String account, boolean hasManifest, String stream, Instant made, String fault) {}
 
     /** All backups, in the order of their paths. */
     public static List<Found> below(String name) throws BackupException {
@@ -45,32 +46,33 @@ public final class BackupSearch {
         if (!Files.isDirectory(root)) {
             throw new BackupException("There is no directory " + Messages.of(name) + ".");
         }
-        try (Stream<Path> all = Files.find(root, DEEPEST, (p, a) -> a.isDirectory() && !partial(root.relativize(p)))) {
+        try (Stream<Path> all =
+                Files.find(root, MAX_DEPTH, (p, a) -> a.isDirectory() && !isPartial(root.relativize(p)))) {
             return all.sorted()
                     .map(StoredBackup::new)
-                    .filter(StoredBackup::there)
-                    .map(b -> found(b, root))
+                    .filter(StoredBackup::exists)
+                    .map(b -> identify(b, root))
                     .toList();
         } catch (IOException | UncheckedIOException e) {
             throw new BackupException("The directory " + Messages.of(name) + " cannot be read; check its permissions.");
         }
     }
 
-    private static boolean partial(Path below) {
-        return ("/" + below + "/").contains("/" + BackupDirectory.PARTIAL + "/");
+    private static boolean isPartial(Path relativePath) {
+        return ("/" + relativePath + "/").contains("/" + BackupDirectory.PARTIAL + "/");
     }
 
-    private static Found found(StoredBackup backup, Path root) {
+    private static Found identify(StoredBackup backup, Path root) {
         try {
             Optional<BackupManifest> manifest = backup.manifest();
             if (manifest.isPresent()) {
-                BackupManifest m = manifest.get();
-                return new Found(backup, m.account(), true, m.stream(), m.taken(), "");
+                BackupManifest saved = manifest.get();
+                return new Found(backup, saved.account(), true, saved.stream(), saved.taken(), "");
             }
             BackupFile file = backup.file();
-            Instant made = Files.getLastModifiedTime(backup.directory().resolve(StoredBackup.FILE))
+            Instant createdAt = Files.getLastModifiedTime(backup.directory().resolve(StoredBackup.FILE))
                     .toInstant();
-            return new Found(backup, around(backup, root), false, file.stream(), made, "");
+            return new Found(backup, accountFromParentDirectory(backup, root), false, file.stream(), createdAt, "");
         } catch (BackupException e) {
             return new Found(backup, "", false, "", Instant.EPOCH, e.getMessage());
         } catch (IOException e) {
@@ -78,10 +80,10 @@ public final class BackupSearch {
         }
     }
 
-    private static String around(StoredBackup backup, Path root) {
+    private static String accountFromParentDirectory(StoredBackup backup, Path root) {
         Path parent = backup.directory().toAbsolutePath().normalize().getParent();
-        boolean outside = backup.directory().equals(root);
-        Path name = parent == null || outside ? null : parent.getFileName();
-        return name == null ? "" : DirectoryName.read(name.toString()).orElse("");
+        boolean isSearchRoot = backup.directory().equals(root);
+        Path name = parent == null || isSearchRoot ? null : parent.getFileName();
+        return name == null ? "" : DirectoryName.decode(name.toString()).orElse("");
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.backups.store;
 
 import io.stretchc.backups.codec.ConsumerRequest;
-import io.stretchc.backups.codec.StreamLook;
+import io.stretchc.backups.codec.StreamInspector;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.Consumer;
 import io.stretchc.cluster.observe.ClusterQuery;
@@ -67,9 +67,9 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
     /** Creates those that do not exist, so it can be repeated. Returns why some are still missing. */
     public Optional<String> create(ClusterQuery account) throws QueryFault {
         String stream = backup.file().stream();
-        var look = new StreamLook(account);
-        Optional<StreamLook.Info> info = look.info(stream);
-        Optional<Set<String>> existing = look.consumerNames(stream);
+        var inspector = new StreamInspector(account);
+        Optional<StreamInspector.Info> info = inspector.info(stream);
+        Optional<Set<String>> existing = inspector.consumerNames(stream);
         if (info.isEmpty() || existing.isEmpty()) {
             return Optional.of("the consumers of the stream cannot be listed");
         }
@@ -86,7 +86,8 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
             Optional<String> error = reply instanceof ClusterQuery.Reply.Answer answer
                     ? JetStreamError.in(answer.text())
                     : Optional.of("no response");
-            error.ifPresent(why -> failures.add(Messages.of(consumer.name()) + " (" + Messages.sentence(why) + ")"));
+            error.ifPresent(
+                    reason -> failures.add(Messages.of(consumer.name()) + " (" + Messages.sentence(reason) + ")"));
         }
         return failures.isEmpty() ? Optional.empty() : Optional.of("cannot create " + String.join(", ", failures));
     }

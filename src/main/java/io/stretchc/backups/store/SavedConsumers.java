@@ -1,7 +1,7 @@
 package io.stretchc.backups.store;
 
 import io.stretchc.backups.codec.ConsumerRequest;
-import io.stretchc.backups.codec.StreamLook;
+import io.stretchc.backups.codec.StreamInspector;
 import io.stretchc.backups.manifest.BackupManifest.Consumer;
 import io.stretchc.backups.manifest.BackupManifest.Position;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -26,7 +26,7 @@ final class SavedConsumers {
      * @param listed empty without a meta leader
      * @param observed the consumers in the reports of the servers
      */
-    SavedConsumers(Optional<StreamLook.Seen> listed, List<ConsumerState> observed) {
+    SavedConsumers(Optional<StreamInspector.Inspection> listed, List<ConsumerState> observed) {
         listed.ifPresent(list -> {
             list.consumers().forEach(consumer -> consumers.put(consumer.name(), consumer));
             unreachable.addAll(list.unreachable());
@@ -39,25 +39,25 @@ final class SavedConsumers {
     }
 
     private void add(ConsumerState state) {
-        ConsumerState.Now now = state.now();
+        ConsumerState.Now progress = state.now();
         if (state.unseen()) {
             unreachable.add(state.name());
         } else if (!state.durable()) {
             unreachable.remove(state.name());
-        } else if (now == null) {
+        } else if (progress == null) {
             unreachable.add(state.name());
             consumers.put(state.name(), new Consumer(state.name(), START, START, state.json()));
         } else {
             unreachable.remove(state.name());
-            var delivered = new Position(now.deliveredConsumer(), now.delivered());
-            var ackFloor = new Position(now.ackFloorConsumer(), now.ackFloor());
+            var delivered = new Position(progress.deliveredConsumer(), progress.delivered());
+            var ackFloor = new Position(progress.ackFloorConsumer(), progress.ackFloor());
             consumers.put(state.name(), new Consumer(state.name(), delivered, ackFloor, state.json()));
         }
     }
 
     /** Keeps what the backup that is being replaced has of the consumers that are unreachable now. */
-    void keepUnreachable(List<Consumer> former) {
-        former.stream()
+    void keepUnreachable(List<Consumer> previous) {
+        previous.stream()
                 .filter(consumer -> unreachable.contains(consumer.name()))
                 .filter(ConsumerRequest::isDurable)
                 .forEach(consumer -> consumers.put(consumer.name(), consumer));
@@ -72,7 +72,7 @@ final class SavedConsumers {
         return unreachable.stream().filter(name -> !archived.contains(name)).toList();
     }
 
-    boolean anyUnreachable() {
+    boolean hasUnreachable() {
         return !unreachable.isEmpty();
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.backups.store;
 
-import io.stretchc.backups.archive.Contents;
+import io.stretchc.backups.archive.ArchiveContents;
 import io.stretchc.backups.archive.DamagedArchiveException;
 import io.stretchc.backups.archive.StreamArchive;
 import io.stretchc.backups.codec.BackupCodec;
@@ -40,11 +40,12 @@ public record StoredBackup(Path directory) {
     /** The file name of the manifest. */
     public static final String MANIFEST = "stretchc.json";
 
-    private static final List<String> ARCHIVES = List.of(ArchiveFormat.TAR.file(), ArchiveFormat.MESSAGES.file());
+    private static final List<String> ARCHIVE_NAMES =
+            List.of(ArchiveFormat.TAR.fileName(), ArchiveFormat.MESSAGES.fileName());
 
-    private static final int LARGEST_TEXT = 16 << 20;
-    private static final int PIECE = 1 << 16;
-    private static final Duration UNPACKING = Duration.ofMinutes(5);
+    private static final int MAX_TEXT_BYTES = 16 << 20;
+    private static final int BUFFER_BYTES = 1 << 16;
+    private static final Duration UNPACK_TIMEOUT = Duration.ofMinutes(5);
     private static final long SLOWEST_BYTES_PER_SECOND = 2_000_000;
 
     /**
@@ -58,11 +59,11 @@ public record StoredBackup(Path directory) {
             Path archive,
             BackupFile file,
             Optional<BackupManifest> manifest,
-            Contents contents,
+            ArchiveContents contents,
             String sha256) {
         /** Why servers of a release cannot restore it; empty if they can. */
         public Optional<String> refusal(ServerVersion version) {
-            return contents.format().restoredBy(version)
+            return contents.format().isRestorableBy(version)
                     ? Optional.empty()
                     : Optional.of(Messages.text("""
                     The backup in `%s` was made by nats-server 2.15 or later, and nats-server %s cannot read that
@@ -80,25 +81,27 @@ public record StoredBackup(Path directory) {
          */
         public void restore(Transfer transfer, List<String> tags, int replicas, LongConsumer progress)
                 throws TransferException, IOException {
-            Duration patience = UNPACKING.plusSeconds(Math.max(0, file.counts().bytes()) / SLOWEST_BYTES_PER_SECOND);
-            try (InputStream in = new BufferedInputStream(Files.newInputStream(archive), PIECE)) {
-                String answer = transfer.restore(file.stream(), file.request(tags, replicas), patience, most -> {
-                    byte[] piece = in.readNBytes(most);
-                    progress.accept(piece.length);
-                    return piece;
-                });
-                Optional<String> fault = JetStreamError.in(answer);
-                if (fault.isPresent()) {
-                    throw new TransferException(false, fault.get());
+            Duration unpackTimeout =
+                    UNPACK_TIMEOUT.plusSeconds(Math.max(0, file.counts().bytes()) / SLOWEST_BYTES_PER_SECOND);
+            try (InputStream in = new BufferedInputStream(Files.newInputStream(archive), BUFFER_BYTES)) {
+                String answer =
+                        transfer.restore(file.stream(), file.request(tags, replicas), unpackTimeout, maxBytes -> {
+                            byte[] chunk = in.readNBytes(maxBytes);
+                            progress.accept(chunk.length);
+                            return chunk;
+                        });
+                Optional<String> error = JetStreamError.in(answer);
+                if (error.isPresent()) {
+                    throw new TransferException(false, error.get());
                 }
             }
         }
     }
 
     /** Returns whether the directory looks like a backup, complete or not. */
-    public boolean there() {
+    public boolean exists() {
         return Files.isRegularFile(directory.resolve(FILE), LinkOption.NOFOLLOW_LINKS)
-                || !archives().isEmpty()
+                || !findArchives().isEmpty()
                 || Files.isRegularFile(directory.resolve(MANIFEST), LinkOption.NOFOLLOW_LINKS);
     }
 
@@ -108,25 +111,25 @@ public record StoredBackup(Path directory) {
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             return Optional.empty();
         }
-        BackupCodec.Reading reading = new BackupCodec().read(text(path));
+        BackupCodec.Reading reading = new BackupCodec().read(readText(path));
         if (reading instanceof BackupCodec.Reading.Good good) {
             return Optional.of(good.manifest());
         }
-        throw fault("Its manifest " + MANIFEST + " " + ((BackupCodec.Reading.Bad) reading).why() + ".");
+        throw unusable("Its manifest " + MANIFEST + " " + ((BackupCodec.Reading.Bad) reading).why() + ".");
     }
 
     /** The configuration and state, without a look at the other files. */
     public BackupFile file() throws BackupException {
         Path path = directory.resolve(FILE);
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw fault("It lacks the file " + FILE + ".");
+            throw unusable("It lacks the file " + FILE + ".");
         }
-        return BackupFile.read(text(path))
-                .orElseThrow(() -> fault("Its file " + FILE + " is not in the format of the nats CLI."));
+        return BackupFile.read(readText(path))
+                .orElseThrow(() -> unusable("Its file " + FILE + " is not in the format of the nats CLI."));
     }
 
     /** Returns whether the files have the size and checksum of the manifest; the archive is not unpacked. */
-    public boolean intact(BackupManifest manifest) {
+    public boolean isIntact(BackupManifest manifest) {
         try {
             against(manifest, file(), true);
             return true;
@@ -142,12 +145,12 @@ public record StoredBackup(Path directory) {
     public Whole check() throws BackupException {
         Optional<BackupManifest> manifest = manifest();
         BackupFile file = file();
-        List<Path> archives = archives();
+        List<Path> archives = findArchives();
         if (archives.size() != 1) {
-            throw fault(
+            throw unusable(
                     archives.isEmpty()
-                            ? "It has no archive, neither " + ArchiveFormat.TAR.file() + " nor "
-                                    + ArchiveFormat.MESSAGES.file() + "."
+                            ? "It has no archive, neither " + ArchiveFormat.TAR.fileName() + " nor "
+                                    + ArchiveFormat.MESSAGES.fileName() + "."
                             : "It has two archives, so one of them must belong to another backup.");
         }
         Path archive = archives.get(0);
@@ -155,40 +158,41 @@ public record StoredBackup(Path directory) {
             if (manifest.isPresent()) {
                 against(manifest.get(), file, false); // the archive is hashed while it is read
             }
-            return read(archive, file, manifest);
+            return readArchive(archive, file, manifest);
         } catch (IOException e) {
-            throw fault("It cannot be read. Check its permissions and the disk.");
+            throw unusable("It cannot be read. Check its permissions and the disk.");
         }
     }
 
     /** Reads the archive once to its end, for its content and its checksum. */
-    private Whole read(Path archive, BackupFile file, Optional<BackupManifest> manifest)
+    private Whole readArchive(Path archive, BackupFile file, Optional<BackupManifest> manifest)
             throws BackupException, IOException {
         MessageDigest digest = Sha256.begin();
-        try (var in = new DigestInputStream(new BufferedInputStream(Files.newInputStream(archive), PIECE), digest)) {
-            Contents contents = null;
+        try (var in =
+                new DigestInputStream(new BufferedInputStream(Files.newInputStream(archive), BUFFER_BYTES), digest)) {
+            ArchiveContents contents = null;
             BackupException damage = null;
             try {
                 contents = StreamArchive.check(in);
             } catch (DamagedArchiveException e) {
-                damage = fault("Its archive " + name(archive) + " " + e.getMessage() + ".");
+                damage = unusable("Its archive " + fileName(archive) + " " + e.getMessage() + ".");
             }
             in.transferTo(OutputStream.nullOutputStream());
             String hash = Sha256.hex(digest);
-            if (manifest.isPresent() && !names(manifest.get(), archive, hash)) {
-                throw changed(name(archive));
+            if (manifest.isPresent() && !matchesChecksum(manifest.get(), archive, hash)) {
+                throw checksumMismatch(fileName(archive));
             }
             if (contents == null) {
                 throw Objects.requireNonNull(damage);
             }
-            return new Whole(directory, archive, file, manifest, counted(contents, file), hash);
+            return new Whole(directory, archive, file, manifest, checkMessageCount(contents, file), hash);
         }
     }
 
     /** Returns whether the manifest has this checksum for a file, or has none for it. */
-    private static boolean names(BackupManifest manifest, Path path, String hash) {
+    private static boolean matchesChecksum(BackupManifest manifest, Path path, String hash) {
         return manifest.files().stream()
-                .filter(f -> f.name().equals(name(path)))
+                .filter(f -> f.name().equals(fileName(path)))
                 .allMatch(f -> f.sha256().equals(hash));
     }
 
@@ -199,62 +203,62 @@ public record StoredBackup(Path directory) {
      */
     private void against(BackupManifest manifest, BackupFile file, boolean archive)
             throws BackupException, IOException {
-        for (FileSum sum : manifest.files()) {
-            if (!sum.name().equals(FILE) && !ARCHIVES.contains(sum.name())) {
-                throw fault("Its manifest names a file that does not belong to a backup.");
+        for (FileSum checksum : manifest.files()) {
+            if (!checksum.name().equals(FILE) && !ARCHIVE_NAMES.contains(checksum.name())) {
+                throw unusable("Its manifest names a file that does not belong to a backup.");
             }
-            Path path = directory.resolve(sum.name());
+            Path path = directory.resolve(checksum.name());
             long size = Files.isRegularFile(path) ? Files.size(path) : 0;
-            if (size != sum.bytes()) {
-                throw fault("Its file " + sum.name() + " has " + size + " bytes instead of " + sum.bytes()
+            if (size != checksum.bytes()) {
+                throw unusable("Its file " + checksum.name() + " has " + size + " bytes instead of " + checksum.bytes()
                         + ": it is cut off, or was replaced.");
             }
-            if ((archive || sum.name().equals(FILE)) && !FileHash.of(path).equals(sum.sha256())) {
-                throw changed(sum.name());
+            if ((archive || checksum.name().equals(FILE)) && !FileHash.of(path).equals(checksum.sha256())) {
+                throw checksumMismatch(checksum.name());
             }
         }
         if (manifest.files().size() != 2 || !manifest.stream().equals(file.stream())) {
-            throw fault("Its manifest belongs to another backup.");
+            throw unusable("Its manifest belongs to another backup.");
         }
     }
 
-    private BackupException changed(String name) {
-        return fault("Its file " + name + " was changed after it was written: its SHA-256 differs.");
+    private BackupException checksumMismatch(String name) {
+        return unusable("Its file " + name + " was changed after it was written: its SHA-256 differs.");
     }
 
-    private Contents counted(Contents contents, BackupFile file) throws BackupException {
+    private ArchiveContents checkMessageCount(ArchiveContents contents, BackupFile file) throws BackupException {
         if (contents.messages() >= 0
                 && contents.lastSequence() > 0
                 && file.counts().messages() > 0
                 && contents.messages() < file.counts().messages()
                 && contents.lastSequence() < file.counts().lastSequence()) {
-            throw fault("Its archive holds " + contents.messages() + " messages, but " + FILE + " says "
+            throw unusable("Its archive holds " + contents.messages() + " messages, but " + FILE + " says "
                     + file.counts().messages() + ".");
         }
         return contents;
     }
 
-    private List<Path> archives() {
-        return ARCHIVES.stream()
+    private List<Path> findArchives() {
+        return ARCHIVE_NAMES.stream()
                 .map(directory::resolve)
                 .filter(p -> Files.isRegularFile(p, LinkOption.NOFOLLOW_LINKS))
                 .toList();
     }
 
-    private static String name(Path path) {
+    private static String fileName(Path path) {
         return String.valueOf(path.getFileName());
     }
 
-    private String text(Path path) throws BackupException {
+    private String readText(Path path) throws BackupException {
         try {
             InputFile.checkOwn(path);
-            return new String(InputFile.read(path, LARGEST_TEXT), StandardCharsets.UTF_8);
+            return new String(InputFile.read(path, MAX_TEXT_BYTES), StandardCharsets.UTF_8);
         } catch (InputFile.Unreadable e) {
-            throw fault("Its file " + path.getFileName() + " cannot be read: " + e.why() + ".");
+            throw unusable("Its file " + path.getFileName() + " cannot be read: " + e.why() + ".");
         }
     }
 
-    private BackupException fault(String why) {
-        return new BackupException("The backup in " + Messages.of(directory) + " cannot be used. " + why);
+    private BackupException unusable(String reason) {
+        return new BackupException("The backup in " + Messages.of(directory) + " cannot be used. " + reason);
     }
 }

@@ -1,10 +1,10 @@
 package io.stretchc.backups.store;
 
-import io.stretchc.backups.archive.Contents;
+import io.stretchc.backups.archive.ArchiveContents;
 import io.stretchc.backups.archive.DamagedArchiveException;
 import io.stretchc.backups.codec.BackupCodec;
 import io.stretchc.backups.codec.BackupFile;
-import io.stretchc.backups.codec.StreamLook;
+import io.stretchc.backups.codec.StreamInspector;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.FileSum;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
@@ -38,22 +38,22 @@ import java.util.function.LongConsumer;
  * arrives for 2 to 5 s. From 2.15 on it reports this; earlier servers just stop, which shows in the end of the archive.
  */
 public record StreamBackups(BackupDirectory directory, Accounts accounts, InstantSource clock, Settings settings) {
-    private static final int TRIES = 3;
-    private static final String ARRIVING = "arriving";
+    private static final int MAX_ATTEMPTS = 3;
+    private static final String INCOMING_FILE = "arriving";
 
     /**
      * The settings for receiving archives.
      *
-     * @param chunk size of a piece in bytes
-     * @param window number of bytes that may be under way for one stream
-     * @param quiet how long to wait for the next piece
+     * @param chunkBytes size of a piece in bytes
+     * @param windowBytes number of bytes that may be under way for one stream
+     * @param chunkTimeout how long to wait for the next piece
      */
-    public record Settings(int chunk, int window, Duration quiet) {
-        private static final int MOST_BEHIND = 4 << 20;
+    public record Settings(int chunkBytes, int windowBytes, Duration chunkTimeout) {
+        private static final int MAX_VERIFICATION_LAG_BYTES = 4 << 20;
 
         /** Bytes that arrived and are not read yet. */
-        int behind() {
-            return Math.max(2 * chunk, Math.min(window, MOST_BEHIND));
+        int verificationLagBytes() {
+            return Math.max(2 * chunkBytes, Math.min(windowBytes, MAX_VERIFICATION_LAG_BYTES));
         }
     }
 
@@ -71,56 +71,65 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
      * @param progress receives the number of unpacked bytes of messages that have arrived since its last call
      */
     public Outcome take(Target target, LongConsumer progress) throws QueryFault, BackupException {
-        String last = "";
-        for (int i = 0; i < TRIES; i++) {
+        String lastFailure = "";
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
             try {
-                return once(target, i, progress);
+                return attemptBackup(target, i, progress);
             } catch (TransferException e) {
-                last = String.valueOf(e.getMessage());
+                lastFailure = String.valueOf(e.getMessage());
                 if (!e.passing()) {
                     break;
                 }
             } catch (DamagedArchiveException e) {
-                last = "the archive " + e.getMessage();
+                lastFailure = "the archive " + e.getMessage();
             } catch (IOException e) {
                 throw new BackupException("The disk is full or cannot be written to.");
             }
         }
-        return new Outcome.Failed(last);
+        return new Outcome.Failed(lastFailure);
     }
 
-    private Outcome once(Target target, int failedAttempts, LongConsumer progress)
+    private Outcome attemptBackup(Target target, int failedAttempts, LongConsumer progress)
             throws QueryFault, TransferException, BackupException, DamagedArchiveException, IOException {
-        Optional<StreamLook.Seen> seen = seen(target);
-        Optional<BackupManifest> former = directory.whole(target.account(), target.stream());
-        if (former.isPresent()
-                && seen.isPresent()
-                && former.get().live().equals(seen.get().fingerprint())
-                && former.get().cluster().equals(target.cluster())) {
-            progress.accept(former.get().state().bytes());
-            return new Outcome.Unchanged(former.get());
+        Optional<StreamInspector.Inspection> inspection = inspect(target);
+        Optional<BackupManifest> previous = directory.intactManifest(target.account(), target.stream());
+        if (previous.isPresent()
+                && inspection.isPresent()
+                && previous.get().live().equals(inspection.get().fingerprint())
+                && previous.get().cluster().equals(target.cluster())) {
+            progress.accept(previous.get().state().bytes());
+            return new Outcome.Unchanged(previous.get());
         }
-        var consumers = new SavedConsumers(seen, target.consumers());
+        var consumers = new SavedConsumers(inspection, target.consumers());
         // From 2.15 on, one consumer that does not respond fails the whole archive.
         boolean consumersMayBlock = ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(target.version())
-                && (seen.isEmpty() || consumers.anyUnreachable());
+                && (inspection.isEmpty() || consumers.hasUnreachable());
         Scope scope = failedAttempts > 0 && consumersMayBlock ? Scope.MESSAGES_ONLY : Scope.MESSAGES_AND_CONSUMERS;
-        Path fresh = directory.fresh(target.account(), target.stream());
-        var taken = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        String answer;
-        Arrival.Arrived archive;
-        try (var arrival = new Arrival(fresh.resolve(ARRIVING), settings.behind(), progress)) {
-            answer = accounts.transfer(target.account())
-                    .snapshot(target.stream(), scope, settings.chunk(), settings.window(), settings.quiet(), arrival);
-            archive = arrival.end();
+        Path staging = directory.createStaging(target.account(), target.stream());
+        var createdAt = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        String response;
+        IncomingArchive.Received archive;
+        try (var incoming =
+                new IncomingArchive(staging.resolve(INCOMING_FILE), settings.verificationLagBytes(), progress)) {
+            response = accounts.transfer(target.account())
+                    .snapshot(
+                            target.stream(),
+                            scope,
+                            settings.chunkBytes(),
+                            settings.windowBytes(),
+                            settings.chunkTimeout(),
+                            incoming);
+            archive = incoming.finish();
         }
-        BackupFile file = BackupFile.read(answer)
+        BackupFile file = BackupFile.read(response)
                 .orElseThrow(() -> new TransferException(false, "the server gave an unknown answer"));
-        Contents contents = archive.contents();
-        Files.move(fresh.resolve(ARRIVING), fresh.resolve(contents.format().file()));
+        ArchiveContents contents = archive.contents();
+        Files.move(
+                staging.resolve(INCOMING_FILE),
+                staging.resolve(contents.format().fileName()));
         String text = file.text();
-        write(fresh.resolve(StoredBackup.FILE), text);
-        former.filter(old -> old.cluster().equals(target.cluster()))
+        writeDurably(staging.resolve(StoredBackup.FILE), text);
+        previous.filter(old -> old.cluster().equals(target.cluster()))
                 .filter(old -> old.state().lastSequence() <= file.counts().lastSequence())
                 .ifPresent(old -> consumers.keepUnreachable(old.consumers()));
         var manifest = new BackupManifest(
@@ -129,30 +138,30 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
                 target.cluster(),
                 target.version(),
                 contents.format(),
-                taken,
+                createdAt,
                 file.counts(),
-                seen.map(StreamLook.Seen::fingerprint).orElse(""),
+                inspection.map(StreamInspector.Inspection::fingerprint).orElse(""),
                 List.of(
-                        sum(StoredBackup.FILE, text),
-                        new FileSum(contents.format().file(), archive.bytes(), archive.sha256())),
-                file.settings(),
+                        checksumOf(StoredBackup.FILE, text),
+                        new FileSum(contents.format().fileName(), archive.bytes(), archive.sha256())),
+                file.configJson(),
                 consumers.all(),
                 consumers.unreachable(contents.consumers()));
-        write(fresh.resolve(StoredBackup.MANIFEST), new BackupCodec().text(manifest));
+        writeDurably(staging.resolve(StoredBackup.MANIFEST), new BackupCodec().text(manifest));
         directory.publish(target.account(), target.stream());
         return new Outcome.Made(manifest);
     }
 
     /** Without a meta leader, STREAM.INFO fails (503/10008), but the archive can still be made. */
-    private Optional<StreamLook.Seen> seen(Target target) throws QueryFault {
-        return new StreamLook(accounts.query(target.account())).seen(target.stream());
+    private Optional<StreamInspector.Inspection> inspect(Target target) throws QueryFault {
+        return new StreamInspector(accounts.query(target.account())).inspect(target.stream());
     }
 
-    private static FileSum sum(String name, String text) {
+    private static FileSum checksumOf(String name, String text) {
         return new FileSum(name, text.getBytes(StandardCharsets.UTF_8).length, Sha256.hex(text));
     }
 
-    private static void write(Path path, String text) throws IOException {
+    private static void writeDurably(Path path, String text) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             Channels.newOutputStream(channel).write(text.getBytes(StandardCharsets.UTF_8));
             channel.force(true);

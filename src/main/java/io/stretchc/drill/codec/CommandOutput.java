@@ -17,7 +17,7 @@ public final class CommandOutput {
     private CommandOutput() {}
 
     /** The output of {@code status}. */
-    public record Status(String state, String headline, List<Next> next) {
+    public record Status(String state, String headline, List<NextStep> next) {
         /** The command lines that it suggests, in its order. */
         public List<String> commands() {
             return next.stream().flatMap(n -> Stream.ofNullable(n.command())).toList();
@@ -25,12 +25,12 @@ public final class CommandOutput {
 
         /** Everything that it suggests, in words. */
         public String advice() {
-            return next.stream().map(Next::text).collect(Collectors.joining(" "));
+            return next.stream().map(NextStep::text).collect(Collectors.joining(" "));
         }
     }
 
     /** Something that {@code status} suggests. */
-    public record Next(
+    public record NextStep(
             @JsonProperty("text") String text,
             @JsonProperty("command") @Nullable String command) {}
 
@@ -53,7 +53,7 @@ public final class CommandOutput {
     }
 
     /** Reads from the output of {@code verify} the evidence of the broken invariants, by code. */
-    public static Optional<SortedMap<String, String>> broken(String text) {
+    public static Optional<SortedMap<String, String>> readViolations(String text) {
         return read(Verification.class, text)
                 .map(v -> v.findings().stream()
                         .filter(f -> f.verdict().equals("broken"))

@@ -11,9 +11,9 @@ public final class StreamDraft {
     private StreamDraft() {}
 
     /** What a topology and a request call by the same names. */
-    static ObjectNode settings(RandomDrillStream stream) {
+    static ObjectNode commonSettings(RandomDrillStream stream) {
         ObjectNode settings = JsonNodeFactory.instance.objectNode();
-        settings.put("name", stream.name()).put("storage", stream.memory() ? "memory" : "file");
+        settings.put("name", stream.name()).put("storage", stream.inMemory() ? "memory" : "file");
         switch (stream.kind()) {
             case LOG, IDLE -> {
                 // keeps every message
@@ -34,19 +34,19 @@ public final class StreamDraft {
      * The request that creates a stream, or updates it.
      *
      * @param tags the tags of its placement; empty for none
-     * @param more settings that are true, such as {@code allow_atomic}
+     * @param enabledSettings settings that are true, such as {@code allow_atomic}
      */
-    public static String request(RandomDrillStream stream, List<String> tags, String... more) {
-        ObjectNode request = settings(stream).put("num_replicas", stream.replicas());
+    public static String streamRequest(RandomDrillStream stream, List<String> tags, String... enabledSettings) {
+        ObjectNode request = commonSettings(stream).put("num_replicas", stream.replicas());
         if (!tags.isEmpty()) {
             tags.forEach(request.putObject("placement").putArray("tags")::add);
         }
-        Stream.of(more).forEach(setting -> request.put(setting, true));
+        Stream.of(enabledSettings).forEach(setting -> request.put(setting, true));
         return request.toString();
     }
 
     /** The request that creates the consumer of a stream. */
-    public static String consumer(RandomDrillStream stream) {
+    public static String consumerRequest(RandomDrillStream stream) {
         ObjectNode request = JsonNodeFactory.instance.objectNode().put("stream_name", stream.name());
         ObjectNode config = request.putObject("config")
                 .put("durable_name", "C")

@@ -17,30 +17,30 @@ import java.util.TreeSet;
 /** A topology as an operator would change it, for drills that rehearse such a change. */
 public final class TopologyDraft {
     /** What follows the name of a server in the name of one that is added beside it, or in its place. */
-    public static final String NEW = "_new";
+    public static final String NEW_SERVER_SUFFIX = "_new";
 
     /** The stream of {@link TopologyChange#FIVE_REPLICAS}. */
-    public static final String FIVE = "five";
+    public static final String FIVE_REPLICA_STREAM = "five";
 
-    private static final String ACCOUNT = "NIGHT";
-    private static final String NKEY = "UABB22DG2FQRLOXXWOKZVDYBFODAHSED727MM6LSAU7K4WWYWDRX25K6";
-    private static final int MOST_STREAMS = 50;
+    private static final String NEW_ACCOUNT = "NIGHT";
+    private static final String NEW_ACCOUNT_NKEY = "UABB22DG2FQRLOXXWOKZVDYBFODAHSED727MM6LSAU7K4WWYWDRX25K6";
+    private static final int NEW_STREAM_LIMIT = 50;
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private final ObjectNode root;
-    private final ObjectNode before;
-    private int port;
+    private final ObjectNode original;
+    private int highestPort;
 
     /** Begins with a topology without errors. */
     public TopologyDraft(SourceNode topology) {
         root = (ObjectNode) JsonView.of(topology);
-        before = root.deepCopy();
-        root.findValues("ports").forEach(p -> p.forEach(n -> port = Math.max(port, n.asInt())));
+        original = root.deepCopy();
+        root.findValues("ports").forEach(p -> p.forEach(n -> highestPort = Math.max(highestPort, n.asInt())));
     }
 
     /** Returns whether anything is different, and not only said again, such as tags that are equal. */
-    public boolean changed() {
-        return !root.equals(before);
+    public boolean isChanged() {
+        return !root.equals(original);
     }
 
     /** The topology as JSON, which is YAML. */
@@ -51,31 +51,32 @@ public final class TopologyDraft {
 
     /** Makes a change in the site of this name. */
     public void change(TopologyChange change, String site) {
-        ArrayNode servers = servers(site);
+        ArrayNode servers = serversOf(site);
         ObjectNode first = (ObjectNode) servers.get(0);
         switch (change) {
-            case GROW -> servers.add(another(first));
-            case RENAME -> replace(servers, 0);
-            case RETAG -> exchange(servers);
-            case READDRESS -> ports(first);
+            case GROW -> servers.add(newServerLike(first));
+            case RENAME -> replaceServer(servers, 0);
+            case RETAG -> swapTags(servers);
+            case READDRESS -> assignFreePorts(first);
             case MOVE_SITE -> {
                 for (int i = 0; i < servers.size(); i++) {
-                    replace(servers, i);
+                    replaceServer(servers, i);
                 }
             }
-            case THIRD_SITE -> third(first);
-            case FIVE_REPLICAS -> five();
-            case SHRINK -> shrink(servers);
-            case REPLICAS -> stream().put("replicas", stream().path("replicas").asInt(1) == 3 ? 1 : 3);
-            case PLACEMENT -> place(stream());
+            case THIRD_SITE -> addThirdSite(first);
+            case FIVE_REPLICAS -> addFiveReplicaStream();
+            case SHRINK -> removeLastServer(servers);
+            case REPLICAS ->
+                lastStream().put("replicas", lastStream().path("replicas").asInt(1) == 3 ? 1 : 3);
+            case PLACEMENT -> assignNextPlacement(lastStream());
             case ACCOUNT ->
                 root.withArray("accounts")
                         .addObject()
-                        .put("name", ACCOUNT)
+                        .put("name", NEW_ACCOUNT)
                         .putArray("users")
                         .addObject()
-                        .put("nkey", NKEY);
-            case LIMIT -> account().withObject("/jetstream").put("max_streams", MOST_STREAMS);
+                        .put("nkey", NEW_ACCOUNT_NKEY);
+            case LIMIT -> firstUserAccount().withObject("/jetstream").put("max_streams", NEW_STREAM_LIMIT);
             case UPGRADE -> upgrade();
             case MAINTENANCE -> {
                 // the topology stays
@@ -94,11 +95,11 @@ public final class TopologyDraft {
     /** Declares this release, and those of the streams that the topology is to declare. */
     public void declare(List<RandomDrillStream> streams, ServerVersion version) {
         root.withObject("/cluster").put("server_version", version.toString());
-        streams.stream().filter(RandomDrillStream::declared).forEach(this::add);
+        streams.stream().filter(RandomDrillStream::declared).forEach(this::declareStream);
     }
 
     /** Declares a stand-in for each of these servers, in the first site that has none of them. */
-    public void standIns(List<String> servers) {
+    public void declareStandIns(List<String> servers) {
         for (JsonNode site : root.path("sites")) {
             if (servers.stream().noneMatch(site.findValuesAsText("name")::contains)) {
                 for (String server : servers) {
@@ -108,17 +109,17 @@ public final class TopologyDraft {
                             .set(
                                     "ports",
                                     site.path("servers").path(0).path("ports").deepCopy());
-                    ports(standIn);
+                    assignFreePorts(standIn);
                 }
                 break;
             }
         }
     }
 
-    private void add(RandomDrillStream stream) {
-        ObjectNode spec = StreamDraft.settings(stream).put("replicas", stream.replicas());
+    private void declareStream(RandomDrillStream stream) {
+        ObjectNode spec = StreamDraft.commonSettings(stream).put("replicas", stream.replicas());
         root.withArray("streams").add(spec);
-        spec.set("account", account().path("name"));
+        spec.set("account", firstUserAccount().path("name"));
         var tags = JSON.arrayNode();
         stream.tags().forEach(tags::add);
         for (JsonNode placement : root.path("placements")) {
@@ -129,38 +130,40 @@ public final class TopologyDraft {
     }
 
     /** The stream that was declared last. */
-    private ObjectNode stream() {
+    private ObjectNode lastStream() {
         ArrayNode streams = root.withArray("streams");
         return streams.isEmpty() ? JSON.objectNode() : (ObjectNode) streams.get(streams.size() - 1);
     }
 
     /** Gives a stream the placement that follows its own. */
-    private void place(ObjectNode stream) {
-        JsonNode all = root.path("placements");
+    private void assignNextPlacement(ObjectNode stream) {
+        JsonNode placements = root.path("placements");
         int next = 0;
-        for (int i = 0; i < all.size(); i++) {
-            next = all.path(i).path("name").equals(stream.path("placement")) ? (i + 1) % all.size() : next;
+        for (int i = 0; i < placements.size(); i++) {
+            next = placements.path(i).path("name").equals(stream.path("placement"))
+                    ? (i + 1) % placements.size()
+                    : next;
         }
-        if (!all.isEmpty()) {
-            stream.set("placement", all.path(next).path("name"));
+        if (!placements.isEmpty()) {
+            stream.set("placement", placements.path(next).path("name"));
         }
     }
 
     /** The last server leaves, and the one before it gets its tags. */
-    private void shrink(ArrayNode servers) {
+    private void removeLastServer(ArrayNode servers) {
         if (servers.size() < 2) {
             return;
         }
-        JsonNode gone = servers.remove(servers.size() - 1);
+        JsonNode removed = servers.remove(servers.size() - 1);
         var tags = new TreeSet<String>();
         ObjectNode other = (ObjectNode) servers.get(servers.size() - 1);
         other.path("tags").forEach(t -> tags.add(t.asText()));
-        gone.path("tags").forEach(t -> tags.add(t.asText()));
+        removed.path("tags").forEach(t -> tags.add(t.asText()));
         tags.forEach(other.putArray("tags")::add);
         for (JsonNode site : root.path("sites")) {
             if (site.path("stand_ins") instanceof ArrayNode standIns) {
                 for (int i = standIns.size() - 1; i >= 0; i--) {
-                    if (standIns.path(i).path("for").equals(gone.path("name"))) {
+                    if (standIns.path(i).path("for").equals(removed.path("name"))) {
                         standIns.remove(i);
                     }
                 }
@@ -176,45 +179,45 @@ public final class TopologyDraft {
     }
 
     /** The first account that is not the system account. */
-    private ObjectNode account() {
-        for (JsonNode a : root.path("accounts")) {
-            if (!a.path("system").asBoolean()) {
-                return (ObjectNode) a;
+    private ObjectNode firstUserAccount() {
+        for (JsonNode account : root.path("accounts")) {
+            if (!account.path("system").asBoolean()) {
+                return (ObjectNode) account;
             }
         }
         return JSON.objectNode();
     }
 
-    private ArrayNode servers(String site) {
-        for (JsonNode s : root.path("sites")) {
-            if (s.path("name").asText().equals(site)) {
-                return (ArrayNode) s.path("servers");
+    private ArrayNode serversOf(String site) {
+        for (JsonNode candidate : root.path("sites")) {
+            if (candidate.path("name").asText().equals(site)) {
+                return (ArrayNode) candidate.path("servers");
             }
         }
         throw new IllegalArgumentException("no site " + site);
     }
 
     /** Another server like this one. */
-    private ObjectNode another(ObjectNode server) {
-        ObjectNode other = server.deepCopy().put("name", server.path("name").asText() + NEW);
+    private ObjectNode newServerLike(ObjectNode server) {
+        ObjectNode other = server.deepCopy().put("name", server.path("name").asText() + NEW_SERVER_SUFFIX);
         other.remove("unique");
-        ports(other);
+        assignFreePorts(other);
         return other;
     }
 
-    private void ports(ObjectNode server) {
+    private void assignFreePorts(ObjectNode server) {
         if (server.path("ports") instanceof ObjectNode ports) {
             var names = new ArrayList<String>();
             ports.fieldNames().forEachRemaining(names::add);
-            names.forEach(n -> ports.put(n, ++port));
+            names.forEach(n -> ports.put(n, ++highestPort));
         }
     }
 
     /** What is kept ready for the server is kept ready for its successor. */
-    private void replace(ArrayNode servers, int at) {
-        ObjectNode old = (ObjectNode) servers.get(at);
-        ObjectNode next = another(old);
-        servers.set(at, next);
+    private void replaceServer(ArrayNode servers, int index) {
+        ObjectNode old = (ObjectNode) servers.get(index);
+        ObjectNode next = newServerLike(old);
+        servers.set(index, next);
         for (JsonNode site : root.path("sites")) {
             for (JsonNode standIn : site.path("stand_ins")) {
                 if (standIn.path("for").equals(old.path("name"))) {
@@ -224,7 +227,7 @@ public final class TopologyDraft {
         }
     }
 
-    private static void exchange(ArrayNode servers) {
+    private static void swapTags(ArrayNode servers) {
         ObjectNode first = (ObjectNode) servers.get(0);
         for (JsonNode other : servers) {
             if (!other.path("tags").equals(first.path("tags"))) {
@@ -236,17 +239,18 @@ public final class TopologyDraft {
         }
     }
 
-    private void five() {
+    private void addFiveReplicaStream() {
         ObjectNode stream = root.withArray("streams").addObject();
-        stream.put("name", FIVE).set("account", account().path("name"));
-        stream.put("replicas", 5).putArray("subjects").add(FIVE + ".*");
+        stream.put("name", FIVE_REPLICA_STREAM)
+                .set("account", firstUserAccount().path("name"));
+        stream.put("replicas", 5).putArray("subjects").add(FIVE_REPLICA_STREAM + ".*");
     }
 
-    private void third(ObjectNode like) {
+    private void addThirdSite(ObjectNode model) {
         ObjectNode server = JSON.objectNode().put("name", "third_1");
-        if (like.has("ports")) {
-            server.set("ports", like.path("ports").deepCopy());
-            ports(server);
+        if (model.has("ports")) {
+            server.set("ports", model.path("ports").deepCopy());
+            assignFreePorts(server);
         }
         ((ArrayNode) root.path("sites"))
                 .addObject()

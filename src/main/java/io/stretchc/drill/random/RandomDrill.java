@@ -19,42 +19,42 @@ import java.util.stream.Stream;
  * A night at random: which streams there are, what is lost or changed, and what else goes wrong. The seed and the topology
  * decide all of it, so that the same seed is the same night again, on any release.
  *
- * @param planned whether it is a night of changes, in which servers are lost only if a trouble says so; otherwise, it begins
+ * @param plannedChange whether it is a night of changes, in which servers are lost only if a trouble says so; otherwise, it begins
  *     with a loss
- * @param lost the sites and servers that are lost at the same moment
- * @param forGood whether they are given up; otherwise they come back with their data
- * @param wiped whether their disks are gone too; only for servers that are given up
- * @param led whether the lost servers lead everything that they can lead
+ * @param lostScope the sites and servers that are lost at the same moment
+ * @param permanentLoss whether they are given up; otherwise they come back with their data
+ * @param disksWiped whether their disks are gone too; only for servers that are given up
+ * @param leadersInLostScope whether the lost servers lead everything that they can lead
  * @param sameNames whether servers that were given up come back under their old names
  * @param rate messages per second
  * @param changes what changes, one after the other; after a loss, when everything is back
  */
 public record RandomDrill(
         long seed,
-        boolean planned,
+        boolean plannedChange,
         List<RandomDrillStream> streams,
-        SiteName lost,
-        boolean forGood,
-        boolean wiped,
-        boolean led,
+        SiteName lostScope,
+        boolean permanentLoss,
+        boolean disksWiped,
+        boolean leadersInLostScope,
         boolean sameNames,
         int rate,
-        List<Trouble> troubles,
+        List<InjectedFault> faults,
         List<Change> changes) {
-    private static final List<TopologyChange> AFTER_A_LOSS =
+    private static final List<TopologyChange> CHANGES_AFTER_LOSS =
             List.of(TopologyChange.GROW, TopologyChange.RENAME, TopologyChange.READDRESS);
 
-    private static final int MOST_STREAMS = 8;
-    private static final int MOST_TROUBLES = 4;
-    private static final int LONGEST = 60;
+    private static final int MAX_STREAMS = 8;
+    private static final int MAX_FAULTS = 4;
+    private static final int MAX_FAULT_SECONDS = 60;
 
     /** What strikes after a loss, in the order that seeds know. A full disk has a chance of its own. */
-    private static final List<Trouble.Kind> LOSSES =
-            List.copyOf(EnumSet.range(Trouble.Kind.KILL_APPLY, Trouble.Kind.DELETE_STREAM));
+    private static final List<InjectedFault.Kind> FAULTS_AFTER_LOSS =
+            List.copyOf(EnumSet.range(InjectedFault.Kind.KILL_APPLY, InjectedFault.Kind.DELETE_STREAM));
 
     /** What strikes during a change. The loss of a site has a chance of its own. */
-    private static final List<Trouble.Kind> CHANGES = List.copyOf(
-            EnumSet.complementOf(EnumSet.of(Trouble.Kind.LATE_RETURN, Trouble.Kind.FULL_DISK, Trouble.Kind.LOSE_SITE)));
+    private static final List<InjectedFault.Kind> FAULTS_DURING_CHANGE = List.copyOf(EnumSet.complementOf(
+            EnumSet.of(InjectedFault.Kind.LATE_RETURN, InjectedFault.Kind.FULL_DISK, InjectedFault.Kind.LOSE_SITE)));
 
     /**
      * A change of the cluster.
@@ -70,94 +70,114 @@ public record RandomDrill(
 
     /** The night of a seed. The topology needs two sites, with two voters or more outside each of them. */
     public static RandomDrill of(ResolvedTopology topology, long seed) {
-        var draw = new Draw(seed);
+        var choices = new SeededChoices(seed);
         List<ServerModel> voters = topology.backbone().voters();
         List<ServerName> names = voters.stream().map(ServerModel::name).sorted().toList();
         List<SiteName> sites =
                 topology.source().sites().stream().map(Site::name).toList();
-        boolean planned = draw.percent(50, "planned");
-        SiteName lost = planned || draw.percent(65, "site")
-                ? draw.of(sites, "which site")
-                : FailureScope.named(scattered(draw, names));
-        List<ServerModel> left = FailureScope.in(topology, lost).backbone().voters().stream()
+        boolean plannedChange = choices.isChosen(50, "planned");
+        SiteName lost = plannedChange || choices.isChosen(65, "site")
+                ? choices.oneOf(sites, "which site")
+                : FailureScope.named(chooseScatteredServers(choices, names));
+        List<ServerModel> remaining = FailureScope.in(topology, lost).backbone().voters().stream()
                 .filter(v -> !lost.equals(v.site()))
                 .toList();
         List<ServerName> survivors =
-                left.stream().map(ServerModel::name).sorted().toList();
-        boolean forGood = draw.percent(75, "for good");
-        List<Change> changes = planned ? changes(draw, sites) : changeAfterLoss(draw, sites, voters, survivors);
+                remaining.stream().map(ServerModel::name).sorted().toList();
+        boolean permanentLoss = choices.isChosen(75, "for good");
+        List<Change> changes = plannedChange
+                ? chooseChanges(choices, sites)
+                : chooseChangeAfterLoss(choices, sites, voters, survivors);
         boolean shrinks = changes.stream().anyMatch(c -> c.kind() == TopologyChange.SHRINK);
-        List<RandomDrillStream> streams = streams(draw, topology, voters, !planned ? 0 : shrinks ? 100 : 70);
-        boolean waysBack = !planned || changes.size() > 1;
-        List<Trouble> troubles = troubles(draw, planned, waysBack, names, survivors, streams);
-        if (planned && draw.percent(35, "loss")) {
-            int away = forGood ? 0 : draw.between(LONGEST, 3 * LONGEST, "away");
-            troubles.add(trouble(draw, "loss ", Trouble.Kind.LOSE_SITE, waysBack, lost.text(), away));
+        List<RandomDrillStream> streams =
+                chooseStreams(choices, topology, voters, !plannedChange ? 0 : shrinks ? 100 : 70);
+        boolean hasSecondPhase = !plannedChange || changes.size() > 1;
+        List<InjectedFault> faults = chooseFaults(choices, plannedChange, hasSecondPhase, names, survivors, streams);
+        if (plannedChange && choices.isChosen(35, "loss")) {
+            int outageSeconds = permanentLoss ? 0 : choices.between(MAX_FAULT_SECONDS, 3 * MAX_FAULT_SECONDS, "away");
+            faults.add(scheduleFault(
+                    choices, "loss ", InjectedFault.Kind.LOSE_SITE, hasSecondPhase, lost.text(), outageSeconds));
         }
-        if (!planned && draw.percent(15, "full disk")) {
-            String target = draw.of(survivors, "full disk target").text();
-            int length = draw.between(LONGEST / 2, LONGEST, "full disk length");
-            troubles.add(trouble(draw, "full disk ", Trouble.Kind.FULL_DISK, true, target, length));
+        if (!plannedChange && choices.isChosen(15, "full disk")) {
+            String target = choices.oneOf(survivors, "full disk target").text();
+            int durationSeconds = choices.between(MAX_FAULT_SECONDS / 2, MAX_FAULT_SECONDS, "full disk length");
+            faults.add(
+                    scheduleFault(choices, "full disk ", InjectedFault.Kind.FULL_DISK, true, target, durationSeconds));
         }
-        troubles.stream()
-                .filter(t -> t.kind() == Trouble.Kind.DELETE_STREAM)
-                .forEach(t -> streams.add(idle(t.target())));
+        faults.stream()
+                .filter(t -> t.kind() == InjectedFault.Kind.DELETE_STREAM)
+                .forEach(t -> streams.add(idleStream(t.target())));
         return new RandomDrill(
                 seed,
-                planned,
+                plannedChange,
                 streams,
                 lost,
-                forGood,
-                forGood && draw.percent(50, "wiped"),
-                draw.percent(60, "led"),
-                draw.percent(30, "same names"),
-                draw.between(20, 120, "rate"),
-                troubles,
+                permanentLoss,
+                permanentLoss && choices.isChosen(50, "wiped"),
+                choices.isChosen(60, "led"),
+                choices.isChosen(30, "same names"),
+                choices.between(20, 120, "rate"),
+                faults,
                 changes);
     }
 
-    private static List<Change> changes(Draw draw, List<SiteName> sites) {
+    private static List<Change> chooseChanges(SeededChoices choices, List<SiteName> sites) {
         var changes = new ArrayList<Change>();
-        int count = draw.between(1, 2, "changes");
+        int count = choices.between(1, 2, "changes");
         for (int i = 1; i <= count; i++) {
             changes.add(new Change(
-                    draw.of(List.of(TopologyChange.values()), "change " + i), draw.of(sites, "site of change " + i)));
+                    choices.oneOf(List.of(TopologyChange.values()), "change " + i),
+                    choices.oneOf(sites, "site of change " + i)));
         }
         return changes;
     }
 
     /** In the first site that kept all its servers, else in the first one. */
-    private static List<Change> changeAfterLoss(
-            Draw draw, List<SiteName> sites, List<ServerModel> voters, List<ServerName> survivors) {
-        SiteName unhurt = sites.stream()
+    private static List<Change> chooseChangeAfterLoss(
+            SeededChoices choices, List<SiteName> sites, List<ServerModel> voters, List<ServerName> survivors) {
+        SiteName intactSite = sites.stream()
                 .filter(site ->
                         voters.stream().filter(v -> site.equals(v.home())).allMatch(v -> survivors.contains(v.name())))
                 .findFirst()
                 .orElse(sites.get(0));
-        return draw.percent(40, "change")
-                ? List.of(new Change(draw.of(AFTER_A_LOSS, "which change"), unhurt))
+        return choices.isChosen(40, "change")
+                ? List.of(new Change(choices.oneOf(CHANGES_AFTER_LOSS, "which change"), intactSite))
                 : List.of();
     }
 
     /** The same night without troubles of a kind. */
-    public RandomDrill without(Trouble.Kind kind) {
-        List<Trouble> others = troubles.stream().filter(t -> t.kind() != kind).toList();
-        return new RandomDrill(seed, planned, streams, lost, forGood, wiped, led, sameNames, rate, others, changes);
+    public RandomDrill without(InjectedFault.Kind kind) {
+        List<InjectedFault> others =
+                faults.stream().filter(t -> t.kind() != kind).toList();
+        return new RandomDrill(
+                seed,
+                plannedChange,
+                streams,
+                lostScope,
+                permanentLoss,
+                disksWiped,
+                leadersInLostScope,
+                sameNames,
+                rate,
+                others,
+                changes);
     }
 
     /** A stream that another client creates or deletes. */
-    public static RandomDrillStream idle(String name) {
+    public static RandomDrillStream idleStream(String name) {
         return new RandomDrillStream(
                 name, RandomDrillStream.Kind.IDLE, 3, false, List.of(), null, RandomDrillStream.Consumer.NONE, false);
     }
 
     /** Two servers or more, up to half of them. */
-    private static Collection<String> scattered(Draw draw, List<ServerName> names) {
-        int count = draw.between(Math.min(2, names.size() / 2), names.size() / 2, "how many servers");
-        var left = new ArrayList<>(names);
+    private static Collection<String> chooseScatteredServers(SeededChoices choices, List<ServerName> names) {
+        int count = choices.between(Math.min(2, names.size() / 2), names.size() / 2, "how many servers");
+        var remaining = new ArrayList<>(names);
         var lost = new ArrayList<String>();
         for (int i = 0; i < count; i++) {
-            lost.add(left.remove(draw.below(left.size(), "server " + i)).text());
+            lost.add(remaining
+                    .remove(choices.below(remaining.size(), "server " + i))
+                    .text());
         }
         return lost;
     }
@@ -165,21 +185,21 @@ public record RandomDrill(
     /**
      * The streams that the night begins with.
      *
-     * @param declared the percentage that the topology declares; all before a site shrinks, so that `validate` knows who
+     * @param declaredPercent the percentage that the topology declares; all before a site shrinks, so that `validate` knows who
      *     needs its servers
      */
-    private static List<RandomDrillStream> streams(
-            Draw draw, ResolvedTopology topology, List<ServerModel> voters, int declared) {
+    private static List<RandomDrillStream> chooseStreams(
+            SeededChoices choices, ResolvedTopology topology, List<ServerModel> voters, int declaredPercent) {
         List<List<String>> placements = Stream.concat(
                         topology.source().placements().stream().map(Placement::tags), Stream.of(List.<String>of()))
                 .toList();
         var streams = new ArrayList<RandomDrillStream>();
-        List<Integer> sizes = draw.percent(20, "R5") ? List.of(1, 3, 3, 5) : List.of(1, 3, 3, 3);
-        int count = draw.between(3, MOST_STREAMS, "streams");
+        List<Integer> sizes = choices.isChosen(20, "R5") ? List.of(1, 3, 3, 5) : List.of(1, 3, 3, 3);
+        int count = choices.between(3, MAX_STREAMS, "streams");
         for (int i = 1; i <= count; i++) {
-            String at = "stream " + i + " ";
-            int replicas = draw.of(sizes, at + "replicas");
-            List<List<String>> roomy = placements.stream()
+            String decision = "stream " + i + " ";
+            int replicas = choices.oneOf(sizes, decision + "replicas");
+            List<List<String>> feasiblePlacements = placements.stream()
                     .filter(tags -> voters.stream()
                                     .filter(v -> Tag.matches(v.tags(), tags))
                                     .count()
@@ -187,7 +207,7 @@ public record RandomDrill(
                     .toList();
             RandomDrillStream.Kind kind = i == 1
                     ? RandomDrillStream.Kind.LOG
-                    : draw.of(
+                    : choices.oneOf(
                             List.of(
                                     RandomDrillStream.Kind.LOG,
                                     RandomDrillStream.Kind.LOG,
@@ -195,60 +215,76 @@ public record RandomDrill(
                                     RandomDrillStream.Kind.QUEUE,
                                     RandomDrillStream.Kind.MIRROR,
                                     RandomDrillStream.Kind.SOURCING),
-                            at + "kind");
-            if (kind == RandomDrillStream.Kind.QUEUE && draw.percent(40, at + "interest")) {
+                            decision + "kind");
+            if (kind == RandomDrillStream.Kind.QUEUE && choices.isChosen(40, decision + "interest")) {
                 kind = RandomDrillStream.Kind.INTEREST;
             }
             // until its consumer is back after a restart, such a stream keeps nothing, and in memory the consumer is
             // gone, too
-            boolean memory = kind != RandomDrillStream.Kind.INTEREST && draw.percent(20, at + "memory");
-            boolean copies = kind == RandomDrillStream.Kind.MIRROR || kind == RandomDrillStream.Kind.SOURCING;
+            boolean memory = kind != RandomDrillStream.Kind.INTEREST && choices.isChosen(20, decision + "memory");
+            boolean hasOrigin = kind == RandomDrillStream.Kind.MIRROR || kind == RandomDrillStream.Kind.SOURCING;
             streams.add(new RandomDrillStream(
                     "N" + i,
                     kind,
-                    roomy.isEmpty() ? 1 : replicas,
+                    feasiblePlacements.isEmpty() ? 1 : replicas,
                     memory,
-                    roomy.isEmpty() ? List.of() : draw.of(roomy, at + "placement"),
-                    copies ? "N1" : null,
+                    feasiblePlacements.isEmpty()
+                            ? List.of()
+                            : choices.oneOf(feasiblePlacements, decision + "placement"),
+                    hasOrigin ? "N1" : null,
                     kind == RandomDrillStream.Kind.QUEUE
                                     || kind == RandomDrillStream.Kind.INTEREST // that of the load is enough
                             ? RandomDrillStream.Consumer.NONE
-                            : draw.of(List.of(RandomDrillStream.Consumer.values()), at + "consumer"),
-                    draw.percent(i == 1 && declared > 0 ? 100 : declared, at + "declared")));
+                            : choices.oneOf(List.of(RandomDrillStream.Consumer.values()), decision + "consumer"),
+                    choices.isChosen(i == 1 && declaredPercent > 0 ? 100 : declaredPercent, decision + "declared")));
         }
         return streams;
     }
 
-    private static List<Trouble> troubles(
-            Draw draw,
-            boolean planned,
-            boolean waysBack,
+    private static List<InjectedFault> chooseFaults(
+            SeededChoices choices,
+            boolean plannedChange,
+            boolean hasSecondPhase,
             List<ServerName> all,
             List<ServerName> survivors,
             List<RandomDrillStream> streams) {
         List<ServerName> lost = all.stream().filter(n -> !survivors.contains(n)).toList();
-        var troubles = new ArrayList<Trouble>();
-        int count = draw.between(planned ? 1 : 0, MOST_TROUBLES, "troubles");
+        var faults = new ArrayList<InjectedFault>();
+        int count = choices.between(plannedChange ? 1 : 0, MAX_FAULTS, "troubles");
         for (int i = 1; i <= count; i++) {
-            String at = "trouble " + i + " ";
-            Trouble.Kind kind = draw.of(planned ? CHANGES : LOSSES, at + "kind");
+            String decision = "trouble " + i + " ";
+            InjectedFault.Kind kind =
+                    choices.oneOf(plannedChange ? FAULTS_DURING_CHANGE : FAULTS_AFTER_LOSS, decision + "kind");
             String target = switch (kind) {
-                case PAUSE, RESTART, WIPE -> draw.of(survivors, at + "target").text();
-                case LATE_RETURN -> draw.of(lost, at + "target").text();
-                case EDIT_STREAM, REMOVE_PEER -> draw.of(streams, at + "target").name();
+                case PAUSE, RESTART, WIPE ->
+                    choices.oneOf(survivors, decision + "target").text();
+                case LATE_RETURN -> choices.oneOf(lost, decision + "target").text();
+                case EDIT_STREAM, REMOVE_PEER ->
+                    choices.oneOf(streams, decision + "target").name();
                 case CREATE_STREAM, DELETE_STREAM -> "X" + i;
                 default -> "";
             };
-            boolean lasts = kind == Trouble.Kind.PAUSE || kind == Trouble.Kind.LATE_RETURN;
-            int length = lasts ? draw.between(1, LONGEST, at + "length") : 0;
-            troubles.add(trouble(draw, at, kind, waysBack && kind != Trouble.Kind.LATE_RETURN, target, length));
+            boolean lasts = kind == InjectedFault.Kind.PAUSE || kind == InjectedFault.Kind.LATE_RETURN;
+            int durationSeconds = lasts ? choices.between(1, MAX_FAULT_SECONDS, decision + "length") : 0;
+            faults.add(scheduleFault(
+                    choices,
+                    decision,
+                    kind,
+                    hasSecondPhase && kind != InjectedFault.Kind.LATE_RETURN,
+                    target,
+                    durationSeconds));
         }
-        return troubles;
+        return faults;
     }
 
-    private static Trouble trouble(
-            Draw draw, String at, Trouble.Kind kind, boolean waysBack, String target, int length) {
-        boolean wayBack = waysBack && draw.percent(40, at + "way");
-        return new Trouble(kind, wayBack, draw.below(100, at + "moment"), target, length);
+    private static InjectedFault scheduleFault(
+            SeededChoices choices,
+            String decision,
+            InjectedFault.Kind kind,
+            boolean hasSecondPhase,
+            String target,
+            int durationSeconds) {
+        boolean inSecondPhase = hasSecondPhase && choices.isChosen(40, decision + "way");
+        return new InjectedFault(kind, inSecondPhase, choices.below(100, decision + "moment"), target, durationSeconds);
     }
 }

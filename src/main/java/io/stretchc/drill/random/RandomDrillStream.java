@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stream of a night.
  *
- * @param memory whether it is kept in memory instead of in files
+ * @param inMemory whether it is kept in memory instead of in files
  * @param tags the tags of its placement; empty when any server may hold it
  * @param origin the stream that it copies, for a mirror or a stream with a source
  * @param declared whether the topology has it; otherwise a client makes it
@@ -15,7 +15,7 @@ public record RandomDrillStream(
         String name,
         Kind kind,
         int replicas,
-        boolean memory,
+        boolean inMemory,
         List<String> tags,
         @Nullable String origin,
         Consumer consumer,
@@ -57,7 +57,7 @@ public record RandomDrillStream(
     }
 
     /** Returns whether the load sends to it. */
-    public boolean loaded() {
+    public boolean receivesLoad() {
         return origin == null && kind != Kind.IDLE;
     }
 
@@ -65,7 +65,7 @@ public record RandomDrillStream(
     public String title() {
         return name + (declared ? " (declared, R" : " (R") + replicas + " "
                 + kind.name().toLowerCase(java.util.Locale.ROOT)
-                + (origin == null ? "" : " of " + origin) + (memory ? " in memory" : "")
+                + (origin == null ? "" : " of " + origin) + (inMemory ? " in memory" : "")
                 + (tags.isEmpty() ? "" : " on " + String.join(", ", tags))
                 + (consumer == Consumer.NONE
                         ? ""

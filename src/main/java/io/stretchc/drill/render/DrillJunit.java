@@ -24,32 +24,38 @@ public final class DrillJunit {
     /** The suites. */
     public static String render(List<DrillReport> reports) {
         return Template.html(PackagedText.of("render/junit.xml.j2"))
-                .render(fields("suites", all(reports, DrillJunit::suite)));
+                .render(fields("suites", all(reports, DrillJunit::testSuite)));
     }
 
-    private static Map<String, @Nullable Object> suite(DrillReport r) {
+    private static Map<String, @Nullable Object> testSuite(DrillReport report) {
         var cases = new ArrayList<Object>();
         int failures = 0;
         long nanos = 0;
-        for (Stage s : r.stages()) {
-            cases.add(result(s.name(), s.nanos(), s.asExpected() ? "" : "exit code " + s.exit(), s.said()));
-            failures += s.asExpected() ? 0 : 1;
-            nanos += s.nanos();
+        for (Stage stage : report.stages()) {
+            cases.add(testCase(
+                    stage.name(),
+                    stage.nanos(),
+                    stage.asExpected() ? "" : "exit code " + stage.exitCode(),
+                    stage.output()));
+            failures += stage.asExpected() ? 0 : 1;
+            nanos += stage.nanos();
         }
-        boolean good = r.outcome().good();
-        cases.add(result("outcome", 0, good ? "" : r.outcome().title(), r.faults()));
+        boolean passed = report.outcome().good();
+        cases.add(testCase("outcome", 0, passed ? "" : report.outcome().title(), report.failures()));
         return fields(
-                "name", "drill " + r.scenario() + " " + r.version(),
+                "name", "drill " + report.scenario() + " " + report.version(),
                 "type",
-                        "drill." + r.scenario().replace(' ', '.') + "-"
-                                + r.version().replace('.', '-'),
-                "failures", failures + (good ? 0 : 1),
+                        "drill." + report.scenario().replace(' ', '.') + "-"
+                                + report.version().replace('.', '-'),
+                "failures", failures + (passed ? 0 : 1),
                 "seconds", seconds(nanos),
                 "cases", cases);
     }
 
-    private static Map<String, @Nullable Object> result(String name, long nanos, String failure, List<String> said) {
-        String text = said.stream().flatMap(String::lines).map(Messages::shown).collect(Collectors.joining("\n"));
+    private static Map<String, @Nullable Object> testCase(
+            String name, long nanos, String failure, List<String> output) {
+        String text =
+                output.stream().flatMap(String::lines).map(Messages::shown).collect(Collectors.joining("\n"));
         return fields("name", name, "seconds", seconds(nanos), "failure", failure, "said", text);
     }
 

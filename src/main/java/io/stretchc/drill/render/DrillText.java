@@ -1,10 +1,10 @@
 package io.stretchc.drill.render;
 
-import io.stretchc.drill.report.Applied;
+import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
-import io.stretchc.lab.ledger.StreamView;
+import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.render.Columns;
 import io.stretchc.render.Screen;
@@ -19,34 +19,35 @@ public final class DrillText {
     private DrillText() {}
 
     /** One drill. */
-    public static String of(DrillReport r, Screen screen) {
+    public static String of(DrillReport report, Screen screen) {
         var text = new TextLines();
-        String about = Messages.shown(r.about());
-        String outcome = r.outcome().title();
+        String subtitle = Messages.shown(report.subtitle());
+        String outcome = report.outcome().title();
         text.line(
                 "%s, nats-server %s, %s %s: %s.",
-                Messages.shown(r.cluster()), r.version(), r.scenario(), about, outcome);
-        r.faults().forEach(f -> text.add(screen.paragraph("  ! ", "    ", Messages.shown(f))));
-        var columns = screen.table().add("technique", r.technique().isEmpty() ? "none" : r.technique());
-        Rto rto = r.rto();
+                Messages.shown(report.cluster()), report.version(), report.scenario(), subtitle, outcome);
+        report.failures().forEach(f -> text.add(screen.paragraph("  ! ", "    ", Messages.shown(f))));
+        var columns = screen.table().add("technique", report.technique().isEmpty() ? "none" : report.technique());
+        Rto rto = report.rto();
         if (rto != null) {
-            String more = rto.ended() ? "" : "more than ";
-            columns.add("RTO", more + Messages.seconds(rto.total()) + " until every stream accepted messages again");
+            String qualifier = rto.allStreamsRecovered() ? "" : "more than ";
+            columns.add(
+                    "RTO", qualifier + Messages.seconds(rto.total()) + " until every stream accepted messages again");
             columns.add(
                     "",
-                    "detection " + Messages.seconds(rto.detection()) + ", plan " + Messages.seconds(rto.decision())
-                            + ", meta leader " + Messages.seconds(rto.meta()) + ", streams "
-                            + Messages.seconds(rto.streams()));
-            columns.add("healthy again", Messages.seconds(rto.whole()) + " after the loss");
+                    "detection " + Messages.seconds(rto.detection()) + ", plan " + Messages.seconds(rto.planning())
+                            + ", meta leader " + Messages.seconds(rto.metaElection()) + ", streams "
+                            + Messages.seconds(rto.streamRecovery()));
+            columns.add("healthy again", Messages.seconds(rto.fullReplication()) + " after the loss");
         }
-        if (r.rpo() != null) {
-            columns.add("RPO", lost(r));
+        if (report.rpo() != null) {
+            columns.add("RPO", describeRpo(report));
         }
-        r.applied().forEach(a -> columns.add("apply " + a.scenario(), applied(a)));
+        report.appliedPlans().forEach(a -> columns.add("apply " + a.scenario(), describeApply(a)));
         text.add(columns.text("  "));
-        for (StreamView s : r.streams()) {
-            String name = Messages.shown(s.name());
-            text.line("  %s: %s acknowledged, longest without an ack %s", name, s.acked(), outage(s));
+        for (StreamTimeline stream : report.streams()) {
+            String name = Messages.shown(stream.name());
+            text.line("  %s: %s acknowledged, longest without an ack %s", name, stream.acked(), describeOutage(stream));
         }
         return screen.lines(text.toString());
     }
@@ -55,50 +56,60 @@ public final class DrillText {
     public static String table(List<DrillReport> reports, Screen screen) {
         Columns table = screen.table();
         table.add("version scenario technique outcome detect plan meta streams RTO whole lost added".split(" "));
-        for (DrillReport r : reports) {
-            var cells = new ArrayList<>(List.of(r.version(), r.scenario()));
-            cells.add(r.technique().isEmpty() ? "-" : r.technique());
-            cells.add(r.outcome().title());
-            Rto rto = r.rto();
+        for (DrillReport report : reports) {
+            var cells = new ArrayList<>(List.of(report.version(), report.scenario()));
+            cells.add(report.technique().isEmpty() ? "-" : report.technique());
+            cells.add(report.outcome().title());
+            Rto rto = report.rto();
             if (rto == null) {
                 cells.addAll(Collections.nCopies(6, "-"));
             } else {
-                Stream.of(rto.detection(), rto.decision(), rto.meta(), rto.streams(), rto.total(), rto.whole())
+                Stream.of(
+                                rto.detection(),
+                                rto.planning(),
+                                rto.metaElection(),
+                                rto.streamRecovery(),
+                                rto.total(),
+                                rto.fullReplication())
                         .forEach(t -> cells.add(Messages.seconds(t)));
             }
-            cells.add(r.rpo() == null ? "-" : String.valueOf(r.rpo().lost()));
-            long added = r.applied().isEmpty() ? -1 : r.applied().get(0).addedMillis();
-            cells.add(added < 0 ? "-" : added + " ms");
+            cells.add(report.rpo() == null ? "-" : String.valueOf(report.rpo().lost()));
+            long addedMillis = report.appliedPlans().isEmpty()
+                    ? -1
+                    : report.appliedPlans().get(0).addedMillis();
+            cells.add(addedMillis < 0 ? "-" : addedMillis + " ms");
             table.add(cells.toArray(String[]::new));
         }
         var text = new StringBuilder(table.text(""));
-        for (DrillReport r : reports) {
-            String drill = r.version() + " " + r.scenario() + ": ";
-            r.faults().forEach(f -> text.append(screen.paragraph("  ! ", "    ", drill + Messages.shown(f))));
+        for (DrillReport report : reports) {
+            String drill = report.version() + " " + report.scenario() + ": ";
+            report.failures().forEach(f -> text.append(screen.paragraph("  ! ", "    ", drill + Messages.shown(f))));
         }
         return text.toString();
     }
 
-    static String lost(DrillReport r) {
-        Rpo rpo = r.rpo();
+    static String describeRpo(DrillReport report) {
+        Rpo rpo = report.rpo();
         return rpo == null
                 ? "unknown"
                 : rpo.lost() == 0
                         ? "0 messages lost"
                         : Messages.text(
                                 "%s messages lost, %s; survivors held or acknowledged %s of them",
-                                rpo.lost(), Messages.seconds(Math.round(rpo.seconds() * 1e9)), rpo.promised());
+                                rpo.lost(), Messages.seconds(Math.round(rpo.seconds() * 1e9)), rpo.lostUnexpectedly());
     }
 
-    static String applied(Applied a) {
-        return Messages.seconds(a.millis() * 1_000_000) + " in " + a.steps().size() + " steps"
-                + (a.addedMillis() < 0 ? "" : "; stretchc added " + a.addedMillis() + " ms")
-                + (a.kills() == 0 ? "" : ", killed " + a.kills() + " times")
-                + (a.tries() < 2 ? "" : ", in " + a.tries() + " tries");
+    static String describeApply(AppliedPlan apply) {
+        return Messages.seconds(apply.millis() * 1_000_000) + " in "
+                + apply.steps().size() + " steps"
+                + (apply.addedMillis() < 0 ? "" : "; stretchc added " + apply.addedMillis() + " ms")
+                + (apply.kills() == 0 ? "" : ", killed " + apply.kills() + " times")
+                + (apply.attempts() < 2 ? "" : ", in " + apply.attempts() + " tries");
     }
 
     /** The longest time without an ack. */
-    static String outage(StreamView s) {
-        return Messages.seconds(s.outage().nanos()) + (s.outage().ended() ? "" : ", until the end");
+    static String describeOutage(StreamTimeline stream) {
+        return Messages.seconds(stream.longestOutage().nanos())
+                + (stream.longestOutage().ended() ? "" : ", until the end");
     }
 }

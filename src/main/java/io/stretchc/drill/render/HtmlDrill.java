@@ -6,13 +6,13 @@ import static io.stretchc.platform.json.JsonResult.fields;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.status.ShownWord;
-import io.stretchc.drill.report.Applied;
+import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
-import io.stretchc.drill.report.Mark;
+import io.stretchc.drill.report.Milestone;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
 import io.stretchc.drill.report.Stage;
-import io.stretchc.lab.ledger.StreamView;
+import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.render.HtmlTemplate;
 import java.util.ArrayList;
@@ -26,41 +26,42 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders a drill as one HTML file: how long clients waited and for what, what was lost, and how to repeat it. */
 public final class HtmlDrill {
-    private static final int WIDTH = 680;
-    private static final int LEFT = 48;
-    private static final int TOP = 24;
-    private static final int GROUND = 96;
+    private static final int CHART_WIDTH = 680;
+    private static final int CHART_LEFT = 48;
+    private static final int CHART_TOP = 24;
+    private static final int CHART_BASELINE = 96;
 
     /** The least distance of two numbers. */
-    private static final int GAP = 24;
+    private static final int MIN_LABEL_DISTANCE = 24;
 
     /** The seconds between two numbers below a chart. */
-    private static final List<Integer> STEPS = List.of(1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200);
+    private static final List<Integer> TICK_INTERVALS = List.of(1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200);
 
     private HtmlDrill() {}
 
     /** The drill as a page. */
     public static String render(DrillReport r, HtmlTemplate template) {
-        Comparator<StreamView> longest = Comparator.comparing(s -> -s.outage().nanos());
+        Comparator<StreamTimeline> longest =
+                Comparator.comparing(s -> -s.longestOutage().nanos());
         return template.render(fields(
-                "headline", "Drill: " + r.scenario() + " " + Messages.shown(r.about()),
+                "headline", "Drill: " + r.scenario() + " " + Messages.shown(r.subtitle()),
                 "cluster", Messages.shown(r.cluster()),
                 "version", r.version(),
                 "technique", r.technique().isEmpty() ? "none" : r.technique(),
-                "began", r.began().replaceFirst("\\.\\d+Z$", "Z"),
+                "began", r.startedAt().replaceFirst("\\.\\d+Z$", "Z"),
                 "rate", r.rate(),
                 "kills", r.killApply(),
                 "outcome", r.outcome().title(),
                 "badge", r.outcome().good() ? "safe" : "failed",
-                "faults", all(r.faults(), Messages::shown),
+                "faults", all(r.failures(), Messages::shown),
                 "lost", r.rpo() == null ? "?" : String.valueOf(r.rpo().lost()),
                 "lost_what", lost(r.rpo()),
-                "reading", r.reading(),
+                "reading", r.planReadingMinutes(),
                 "rto", r.rto() == null ? List.of() : List.of(rto(r.rto())),
                 "marks", marks(r.marks()),
                 "loss", r.rto() != null,
                 "streams", all(r.streams().stream().sorted(longest).toList(), s -> stream(s, r.marks())),
-                "applied", all(r.applied(), HtmlDrill::applied),
+                "applied", all(r.appliedPlans(), HtmlDrill::applied),
                 "stages", all(r.stages(), HtmlDrill::stage)));
     }
 
@@ -68,21 +69,21 @@ public final class HtmlDrill {
         if (rpo == null) {
             return "messages lost: the drill did not get as far as the audit";
         }
-        String held = rpo.promised() == 0
+        String held = rpo.lostUnexpectedly() == 0
                 ? "no survivor had them"
-                : "survivors had, or acknowledged, " + rpo.promised() + " of them";
+                : "survivors had, or acknowledged, " + rpo.lostUnexpectedly() + " of them";
         return "acknowledged messages lost"
                 + (rpo.lost() == 0 ? "" : ", sent within " + format("%.1f s; ", rpo.seconds()) + held);
     }
 
     private static Map<String, @Nullable Object> rto(Rto rto) {
         var parts = new ArrayList<Object>();
-        double wide = (double) WIDTH / Math.max(1, rto.total());
+        double wide = (double) CHART_WIDTH / Math.max(1, rto.total());
         var times = new LinkedHashMap<String, Long>();
         times.put("to notice the loss", rto.detection());
-        times.put("to make the plan", rto.decision());
-        times.put("to elect a meta leader", rto.meta());
-        times.put("to bring the streams back", rto.streams());
+        times.put("to make the plan", rto.planning());
+        times.put("to elect a meta leader", rto.metaElection());
+        times.put("to bring the streams back", rto.streamRecovery());
         long from = 0;
         for (Map.Entry<String, Long> part : times.entrySet()) {
             parts.add(fields(
@@ -95,19 +96,19 @@ public final class HtmlDrill {
         }
         return fields(
                 "total",
-                (rto.ended() ? "" : "more than ") + Messages.seconds(rto.total()),
+                (rto.allStreamsRecovered() ? "" : "more than ") + Messages.seconds(rto.total()),
                 "whole",
-                Messages.seconds(rto.whole()),
+                Messages.seconds(rto.fullReplication()),
                 "parts",
                 parts,
                 "ticks",
-                ticks(0, rto.total() / 1e9, 0, WIDTH));
+                ticks(0, rto.total() / 1e9, 0, CHART_WIDTH));
     }
 
-    private static List<Object> marks(List<Mark> marks) {
+    private static List<Object> marks(List<Milestone> marks) {
         var list = new ArrayList<Object>();
-        long zero = Mark.beginning(marks).orElse(0L);
-        for (Mark m : marks) {
+        long zero = Milestone.disruptionTime(marks).orElse(0L);
+        for (Milestone m : marks) {
             String after = Messages.seconds(m.at() - zero);
             list.add(fields("number", list.size() + 1, "title", m.kind().title(), "after", after));
         }
@@ -115,26 +116,30 @@ public final class HtmlDrill {
     }
 
     /** The bars of a stream, a second each; zero is where the loss or the change began. */
-    private static Map<String, @Nullable Object> stream(StreamView s, List<Mark> marks) {
-        double wide = (double) (WIDTH - LEFT) / Math.max(1, s.acks().size());
-        int most = most(s.acks());
-        double zero = Mark.beginning(marks).orElse(0L) / 1e9;
+    private static Map<String, @Nullable Object> stream(StreamTimeline s, List<Milestone> marks) {
+        double wide = (double) (CHART_WIDTH - CHART_LEFT)
+                / Math.max(1, s.acksPerSecond().size());
+        int most = most(s.acksPerSecond());
+        double zero = Milestone.disruptionTime(marks).orElse(0L) / 1e9;
         return fields(
                 "name", Messages.shown(s.name()),
                 "acked", s.acked(),
-                "outage", DrillText.outage(s),
+                "outage", DrillText.describeOutage(s),
                 "most", most,
-                "acks", path(s.acks(), wide, most),
-                "failures", path(s.failures(), wide, most),
-                "gap_x", pixels(LEFT + s.outage().from() / 1e9 * wide),
-                "gap_wide", pixels(Math.max(0.5, s.outage().nanos() / 1e9 * wide)),
+                "acks", path(s.acksPerSecond(), wide, most),
+                "failures", path(s.failuresPerSecond(), wide, most),
+                "gap_x", pixels(CHART_LEFT + s.longestOutage().from() / 1e9 * wide),
+                "gap_wide", pixels(Math.max(0.5, s.longestOutage().nanos() / 1e9 * wide)),
                 "lines", lines(marks, wide),
-                "ticks", ticks(-zero, s.acks().size() - zero, LEFT, WIDTH));
+                "ticks", ticks(-zero, s.acksPerSecond().size() - zero, CHART_LEFT, CHART_WIDTH));
     }
 
     /** The seconds below a chart: round numbers, with room for each on a telephone. */
     private static List<Object> ticks(double from, double to, double left, double right) {
-        int step = STEPS.stream().filter(n -> (to - from) / n <= 6).findFirst().orElse(3600);
+        int step = TICK_INTERVALS.stream()
+                .filter(n -> (to - from) / n <= 6)
+                .findFirst()
+                .orElse(3600);
         var list = new ArrayList<Object>();
         for (int at = (int) Math.ceil(from / step) * step; at <= to; at += step) {
             double x = left + (at - from) / Math.max(1e-9, to - from) * (right - left);
@@ -161,55 +166,60 @@ public final class HtmlDrill {
         var path = new StringBuilder();
         for (int i = 0; i < counts.size(); i++) {
             if (counts.get(i) > 0) {
-                double tall = (double) (GROUND - TOP) * Math.min(counts.get(i), most) / most;
+                double tall = (double) (CHART_BASELINE - CHART_TOP) * Math.min(counts.get(i), most) / most;
                 double across = Math.max(0.5, wide * 0.85);
-                path.append(format("M%.1f %dv-%.1fh%.1fv%.1fz", LEFT + i * wide, GROUND, tall, across, tall));
+                path.append(
+                        format("M%.1f %dv-%.1fh%.1fv%.1fz", CHART_LEFT + i * wide, CHART_BASELINE, tall, across, tall));
             }
         }
         return path.toString();
     }
 
     /** The marks and where their numbers stand: beside each other, also for marks at the same time. */
-    private static List<Object> lines(List<Mark> marks, double wide) {
+    private static List<Object> lines(List<Milestone> marks, double wide) {
         double[] labels = new double[marks.size()];
         for (int i = 0; i < labels.length; i++) {
-            double x = LEFT + Math.max(0, marks.get(i).at() / 1e9 * wide);
-            labels[i] = i == 0 ? x : Math.max(x, labels[i - 1] + GAP);
+            double x = CHART_LEFT + Math.max(0, marks.get(i).at() / 1e9 * wide);
+            labels[i] = i == 0 ? x : Math.max(x, labels[i - 1] + MIN_LABEL_DISTANCE);
         }
         for (int i = labels.length - 1; i >= 0; i--) {
-            labels[i] = Math.min(labels[i], i == labels.length - 1 ? WIDTH - GAP / 2.0 : labels[i + 1] - GAP);
+            labels[i] = Math.min(
+                    labels[i],
+                    i == labels.length - 1
+                            ? CHART_WIDTH - MIN_LABEL_DISTANCE / 2.0
+                            : labels[i + 1] - MIN_LABEL_DISTANCE);
         }
         var list = new ArrayList<Object>();
-        for (Mark m : marks) {
+        for (Milestone m : marks) {
             list.add(fields(
                     "x",
-                    pixels(LEFT + Math.max(0, m.at() / 1e9 * wide)),
+                    pixels(CHART_LEFT + Math.max(0, m.at() / 1e9 * wide)),
                     "label_x",
                     pixels(labels[list.size()]),
                     "number",
                     list.size() + 1,
                     "kill",
-                    m.kind() == Mark.Kind.KILLED));
+                    m.kind() == Milestone.Kind.KILLED));
         }
         return list;
     }
 
-    private static Map<String, @Nullable Object> applied(Applied a) {
+    private static Map<String, @Nullable Object> applied(AppliedPlan a) {
         long added = Math.max(0, a.addedMillis());
         return fields(
                 "scenario", a.scenario(),
-                "summary", DrillText.applied(a),
+                "summary", DrillText.describeApply(a),
                 "cluster", format("%.2f s", Math.max(0, a.millis() - added) / 1e3),
                 "ours", a.addedMillis() < 0 ? "unknown" : format("%.2f s", added / 1e3),
                 "steps", all(a.steps(), HtmlDrill::step));
     }
 
-    private static Map<String, @Nullable Object> step(Applied.StepTime s) {
+    private static Map<String, @Nullable Object> step(AppliedPlan.StepTime s) {
         // as the output of `apply` says it
-        String how = switch (s.how()) {
+        String how = switch (s.completion()) {
             case "called" -> "done";
             case "held" -> "already holds";
-            default -> Messages.shown(s.how());
+            default -> Messages.shown(s.completion());
         };
         return fields("step", Messages.shown(s.step()), "seconds", format("%.2f s", s.millis() / 1e3), "how", how);
     }
@@ -217,11 +227,11 @@ public final class HtmlDrill {
     private static Map<String, @Nullable Object> stage(Stage s) {
         return fields(
                 "name", s.name(),
-                "command", s.words().stream().map(ShownWord::of).collect(Collectors.joining(" ")),
-                "exit", s.exit(),
+                "command", s.command().stream().map(ShownWord::of).collect(Collectors.joining(" ")),
+                "exit", s.exitCode(),
                 "good", s.asExpected(),
                 "seconds", Messages.seconds(s.nanos()),
-                "said", s.asExpected() ? List.of() : all(s.said(), Messages::shown));
+                "said", s.asExpected() ? List.of() : all(s.output(), Messages::shown));
     }
 
     private static String pixels(double value) {

@@ -1,7 +1,7 @@
 package io.stretchc.drill.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.lab.ledger.StreamView;
+import io.stretchc.lab.ledger.StreamTimeline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,31 +11,31 @@ import org.jspecify.annotations.Nullable;
  * @param scenario the word of the scenario, such as recover
  * @param version the version of the servers
  * @param technique the way in which the meta group got its quorum; empty when no plan was made
- * @param about a few words that follow the scenario's name, such as {@code without us}
- * @param began wall-clock time when the load began, as RFC 3339
+ * @param subtitle a few words that follow the scenario's name, such as {@code without us}
+ * @param startedAt wall-clock time when the load began, as RFC 3339
  * @param killApply whether {@code apply} was killed at every step
  * @param rate messages per second
- * @param reading the minutes in which a person reads the first plan, which a drill does not wait for; 0 if there is none
- * @param faults what went wrong, as sentences; empty when everything went well
+ * @param planReadingMinutes the minutes in which a person reads the first plan, which a drill does not wait for; 0 if there is none
+ * @param failures what went wrong, as sentences; empty when everything went well
  */
 public record DrillReport(
         @JsonProperty("scenario") String scenario,
         @JsonProperty("cluster") String cluster,
         @JsonProperty("server_version") String version,
         @JsonProperty("technique") String technique,
-        @JsonProperty("about") String about,
-        @JsonProperty("began") String began,
+        @JsonProperty("about") String subtitle,
+        @JsonProperty("began") String startedAt,
         @JsonProperty("kill_apply") boolean killApply,
         @JsonProperty("rate") int rate,
-        @JsonProperty("plan_reading_minutes") int reading,
+        @JsonProperty("plan_reading_minutes") int planReadingMinutes,
         @JsonProperty("outcome") Outcome outcome,
-        @JsonProperty("faults") List<String> faults,
+        @JsonProperty("faults") List<String> failures,
         @JsonProperty("rto") @Nullable Rto rto,
         @JsonProperty("rpo") @Nullable Rpo rpo,
-        @JsonProperty("marks") List<Mark> marks,
-        @JsonProperty("applied") List<Applied> applied,
+        @JsonProperty("marks") List<Milestone> marks,
+        @JsonProperty("applied") List<AppliedPlan> appliedPlans,
         @JsonProperty("stages") List<Stage> stages,
-        @JsonProperty("streams") List<StreamView> streams) {
+        @JsonProperty("streams") List<StreamTimeline> streams) {
     /** The outcome of a drill. */
     public enum Outcome {
         /** Everything went as it must. */

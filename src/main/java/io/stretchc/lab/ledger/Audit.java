@@ -13,65 +13,68 @@ public final class Audit {
     /**
      * Audits all streams of the ledger.
      *
-     * @param copies the copies of each stream of the header, in its order
+     * @param replicas the copies of each stream of the header, in its order
      */
-    public static AuditReport of(LedgerIndex book, List<StreamCopies> copies) {
+    public static AuditReport of(LedgerIndex ledger, List<StreamCopies> replicas) {
         var streams = new ArrayList<StreamAudit>();
-        for (int s = 0; s < copies.size(); s++) {
-            streams.add(stream(book, s, copies.get(s)));
+        for (int index = 0; index < replicas.size(); index++) {
+            streams.add(auditStream(ledger, index, replicas.get(index)));
         }
-        return new AuditReport(book.header(), book.ended(), book.torn(), streams, book.moves());
+        return new AuditReport(ledger.header(), ledger.ended(), ledger.torn(), streams, ledger.moves());
     }
 
-    private static StreamAudit stream(LedgerIndex book, int index, StreamCopies copies) {
-        Header.Stream stream = book.header().streams().get(index);
-        Readback leader = copies.leader();
-        var sightings = new Sightings(book, index, leader == null ? Readback.gone(book) : leader);
-        var sorting = new Sorting(book, index, sightings, copies);
+    private static StreamAudit auditStream(LedgerIndex ledger, int index, StreamCopies replicas) {
+        Header.Stream stream = ledger.header().streams().get(index);
+        Readback leader = replicas.leader();
+        var storedMessages =
+                new StoredMessages(ledger, index, leader == null ? Readback.ofDeletedStream(ledger) : leader);
+        var classifier = new MessageClassifier(ledger, index, storedMessages, replicas);
         var divergences = new ArrayList<Divergence>();
         var behind = new TreeMap<String, Long>();
-        var held = new TreeMap<String, Long>();
-        var read = new TreeMap<String, Integer>();
+        var lostButHeld = new TreeMap<String, Long>();
+        var messageCounts = new TreeMap<String, Integer>();
         if (leader != null) {
-            read.put(leader.server(), leader.messages.size());
+            messageCounts.put(leader.server(), leader.messages.size());
         }
-        for (Readback other : copies.others()) {
-            read.put(other.server(), other.messages.size());
+        for (Readback other : replicas.others()) {
+            messageCounts.put(other.server(), other.messages.size());
             if (leader != null) {
-                Comparison comparison = Comparison.of(leader, other);
+                ReplicaComparison comparison = ReplicaComparison.of(leader, other);
                 Optional.ofNullable(comparison.divergence()).ifPresent(divergences::add);
                 behind.put(other.server(), comparison.behind());
-                held.put(other.server(), sorting.held(other));
+                lostButHeld.put(other.server(), classifier.countLostMessagesOn(other));
             }
         }
         behind.values().removeIf(n -> n == 0);
-        held.values().removeIf(n -> n == 0);
+        lostButHeld.values().removeIf(n -> n == 0);
         return new StreamAudit(
                 stream,
                 leader == null ? null : leader.server(),
-                sorting.counts(),
-                sorting.lost,
-                held,
-                sorting.rpo(),
-                book.silence(index),
-                sorting.duplicated,
-                sightings.unexpected(),
+                classifier.counts(),
+                classifier.lost,
+                lostButHeld,
+                classifier.rpoNanos(),
+                ledger.longestAckGap(index),
+                classifier.duplicated,
+                storedMessages.unexpected(),
                 divergences,
                 behind,
-                floorsBack(book, stream, copies.floors()),
-                read,
-                copies.unread());
+                findAckFloorRegressions(ledger, stream, replicas.floors()),
+                messageCounts,
+                replicas.unread());
     }
 
-    private static List<FloorBack> floorsBack(LedgerIndex book, Header.Stream stream, SortedMap<String, Long> now) {
-        var back = new ArrayList<>(
-                book.dips.stream().filter(d -> d.stream().equals(stream.name())).toList());
-        now.forEach((consumer, floor) -> {
-            long highest = book.floor(stream.name(), consumer);
+    private static List<FloorBack> findAckFloorRegressions(
+            LedgerIndex ledger, Header.Stream stream, SortedMap<String, Long> currentFloors) {
+        var regressions = new ArrayList<>(ledger.ackFloorRegressions.stream()
+                .filter(d -> d.stream().equals(stream.name()))
+                .toList());
+        currentFloors.forEach((consumer, floor) -> {
+            long highest = ledger.highestAckFloor(stream.name(), consumer);
             if (floor < highest) {
-                back.add(new FloorBack(stream.name(), consumer, highest, floor, -1));
+                regressions.add(new FloorBack(stream.name(), consumer, highest, floor, -1));
             }
         });
-        return back;
+        return regressions;
     }
 }

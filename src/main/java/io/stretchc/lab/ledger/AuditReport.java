@@ -6,12 +6,16 @@ import java.util.List;
 /**
  * The findings of an audit.
  *
- * @param complete whether the ledger covers the whole run
- * @param torn whether its last line was cut off
- * @param moves where the writers of each site were connected
+ * @param ledgerComplete whether the ledger covers the whole run
+ * @param ledgerTorn whether its last line was cut off
+ * @param connections where the writers of each site were connected
  */
 public record AuditReport(
-        Header header, boolean complete, boolean torn, List<StreamAudit> streams, List<LedgerEntry.Moved> moves) {
+        Header header,
+        boolean ledgerComplete,
+        boolean ledgerTorn,
+        List<StreamAudit> streams,
+        List<LedgerEntry.Moved> connections) {
     /** The verdict. */
     public enum Verdict {
         /** Every stream was read, and no broken promise was found. */
@@ -27,21 +31,21 @@ public record AuditReport(
 
     /** The verdict. */
     public Verdict verdict() {
-        return streams.stream().anyMatch(StreamAudit::broken)
+        return streams.stream().anyMatch(StreamAudit::hasViolation)
                 ? Verdict.BROKEN
                 : streams.stream().anyMatch(s -> s.leader() == null) ? Verdict.OPEN : Verdict.KEPT;
     }
 
     /** The number of acknowledged messages, over all streams, that may or may not be lost. */
-    public long untold() {
-        return streams.stream().mapToLong(s -> s.counts().untold()).sum();
+    public long undeterminedMessages() {
+        return streams.stream().mapToLong(s -> s.counts().undetermined()).sum();
     }
 
     /** Returns whether messages are lost and no copy of any stream has a single message of this run. */
-    public boolean nothingHere() {
-        return lost() > 0
+    public boolean isLoadAbsent() {
+        return lostMessages() > 0
                 && streams.stream().noneMatch(s -> s.leader() == null)
-                && streams.stream().noneMatch(StreamAudit::seen);
+                && streams.stream().noneMatch(StreamAudit::hasMessagesOfRun);
     }
 
     /**
@@ -55,11 +59,11 @@ public record AuditReport(
         return !cluster.isEmpty()
                 && !header.cluster().isEmpty()
                 && !cluster.equals(header.cluster())
-                && streams.stream().noneMatch(StreamAudit::seen);
+                && streams.stream().noneMatch(StreamAudit::hasMessagesOfRun);
     }
 
     /** The number of lost acknowledged messages, over all streams. */
-    public long lost() {
+    public long lostMessages() {
         return streams.stream().mapToLong(StreamAudit::lostMessages).sum();
     }
 }

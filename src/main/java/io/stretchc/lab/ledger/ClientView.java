@@ -10,34 +10,34 @@ import java.util.stream.Stream;
 /**
  * The load as its clients saw it.
  *
- * @param book its ledger, as far as it goes
+ * @param ledger its ledger, as far as it goes
  */
-public record ClientView(LedgerIndex book) {
-    private static final long SECOND = 1_000_000_000L;
+public record ClientView(LedgerIndex ledger) {
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
     /** Shorter gaps between acks are elections. */
-    private static final long ORDINARY = 2 * SECOND;
+    private static final long MAX_ELECTION_NANOS = 2 * NANOS_PER_SECOND;
 
     /** An acknowledged message. */
     public record Ack(long at, long sequence) {}
 
     /** When the load began, which is the time 0 of everything in this view. */
     public Instant started() {
-        return book.header().started();
+        return ledger.header().started();
     }
 
     /** The first ack of a message, if there was one. */
-    public Optional<Ack> ack(String stream, String writer, long counter) {
-        return tracks(stream)
+    public Optional<Ack> firstAck(String stream, String writer, long counter) {
+        return writersOf(stream)
                 .filter(t -> t.writer.equals(writer) && counter <= t.size())
                 .map(t -> t.message(counter))
-                .filter(Track.Message::acked)
+                .filter(WriterHistory.Message::isAcked)
                 .map(m -> new Ack(m.ackedAt, m.sequence))
                 .findFirst();
     }
 
-    private Stream<Track> tracks(String stream) {
-        return book.tracks.stream()
-                .filter(t -> book.header().streams().get(t.stream).name().equals(stream));
+    private Stream<WriterHistory> writersOf(String stream) {
+        return ledger.histories.stream()
+                .filter(t -> ledger.header().streams().get(t.stream).name().equals(stream));
     }
 
     /**
@@ -46,48 +46,50 @@ public record ClientView(LedgerIndex book) {
      * @param from time of the loss
      * @param until end of the recovery
      */
-    public List<StreamView> streams(long from, long until) {
-        return book.header().streams().stream()
-                .map(s -> view(s.name(), from, until))
+    public List<StreamTimeline> streams(long from, long until) {
+        return ledger.header().streams().stream()
+                .map(s -> timelineOf(s.name(), from, until))
                 .toList();
     }
 
     /** Gaps that ended before the loss or began after the recovery do not count. */
-    private StreamView view(String name, long from, long until) {
-        List<Long> acks = tracks(name)
-                .flatMap(Track::messages)
-                .filter(Track.Message::acked)
+    private StreamTimeline timelineOf(String name, long from, long until) {
+        List<Long> acks = writersOf(name)
+                .flatMap(WriterHistory::messages)
+                .filter(WriterHistory.Message::isAcked)
                 .map(m -> m.ackedAt)
                 .sorted()
                 .toList();
-        List<Long> failures = tracks(name).flatMap(t -> t.failures.stream()).toList();
-        List<StreamView.Outage> gaps = gaps(acks)
+        List<Long> failures =
+                writersOf(name).flatMap(t -> t.failureTimes.stream()).toList();
+        List<StreamTimeline.Outage> gaps = gapsBetween(acks)
                 .filter(g -> g.from() <= until && (g.to() >= from || !g.ended()))
                 .toList();
-        StreamView.Outage longest =
-                gaps.stream().reduce(new StreamView.Outage(from, from, true), (a, b) -> b.nanos() > a.nanos() ? b : a);
-        long back = gaps.stream()
-                .filter(g -> g.nanos() >= ORDINARY || !g.ended())
-                .mapToLong(StreamView.Outage::to)
+        StreamTimeline.Outage longest = gaps.stream()
+                .reduce(new StreamTimeline.Outage(from, from, true), (a, b) -> b.nanos() > a.nanos() ? b : a);
+        long recoveredAt = gaps.stream()
+                .filter(g -> g.nanos() >= MAX_ELECTION_NANOS || !g.ended())
+                .mapToLong(StreamTimeline.Outage::to)
                 .reduce(from, Math::max);
-        return new StreamView(name, acks.size(), perSecond(acks), perSecond(failures), longest, back);
+        return new StreamTimeline(
+                name, acks.size(), countPerSecond(acks), countPerSecond(failures), longest, recoveredAt);
     }
 
-    private List<Integer> perSecond(List<Long> times) {
-        var counts = new int[(int) (book.last() / SECOND) + 1];
-        times.forEach(t -> counts[(int) Math.max(0, t / SECOND)]++);
+    private List<Integer> countPerSecond(List<Long> times) {
+        var counts = new int[(int) (ledger.lastEntryAt() / NANOS_PER_SECOND) + 1];
+        times.forEach(t -> counts[(int) Math.max(0, t / NANOS_PER_SECOND)]++);
         return Arrays.stream(counts).boxed().toList();
     }
 
     /** The times between acks, the last of which is open. */
-    private Stream<StreamView.Outage> gaps(List<Long> acks) {
-        var gaps = new ArrayList<StreamView.Outage>();
+    private Stream<StreamTimeline.Outage> gapsBetween(List<Long> acks) {
+        var gaps = new ArrayList<StreamTimeline.Outage>();
         long begin = 0;
         for (long ack : acks) {
-            gaps.add(new StreamView.Outage(begin, ack, true));
+            gaps.add(new StreamTimeline.Outage(begin, ack, true));
             begin = ack;
         }
-        gaps.add(new StreamView.Outage(begin, book.last(), false));
+        gaps.add(new StreamTimeline.Outage(begin, ledger.lastEntryAt(), false));
         return gaps.stream();
     }
 }

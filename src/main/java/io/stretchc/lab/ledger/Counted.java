@@ -32,15 +32,15 @@ public record Counted(
     }
 
     /** Both together. */
-    public Counted plus(Counted o) {
+    public Counted plus(Counted other) {
         var all = new TreeMap<>(reasons);
-        o.reasons.forEach((reason, n) -> all.merge(reason, n, Long::sum));
+        other.reasons.forEach((reason, n) -> all.merge(reason, n, Long::sum));
         return new Counted(
-                attempts + o.attempts,
-                acks + o.acks,
-                timeouts + o.timeouts,
-                refusals + o.refusals,
-                taken + o.taken,
+                attempts + other.attempts,
+                acks + other.acks,
+                timeouts + other.timeouts,
+                refusals + other.refusals,
+                taken + other.taken,
                 all);
     }
 }

@@ -22,7 +22,7 @@ public record Header(
         @JsonProperty("streams") List<Stream> streams,
         @JsonProperty("writers") List<Writer> writers) {
     /** More subjects than any load has; a ledger that was edited must not take all memory. */
-    private static final int MOST_KEYS = 1 << 16;
+    private static final int MAX_KEYS = 1 << 16;
 
     /**
      * A stream under load.
@@ -30,7 +30,7 @@ public record Header(
      * @param keys number of subjects of each writer in a {@link StreamKind#LATEST} stream; a message with counter n
      *     goes to key n mod keys
      * @param consumer the durable consumer that takes part, if any
-     * @param limited whether limits of the stream may drop messages, so that missing messages at its beginning prove
+     * @param hasLimits whether limits of the stream may drop messages, so that missing messages at its beginning prove
      *     nothing
      */
     public record Stream(
@@ -39,9 +39,9 @@ public record Header(
             @JsonProperty("replicas") int replicas,
             @JsonProperty("keys") int keys,
             @JsonProperty("consumer") @Nullable String consumer,
-            @JsonProperty("limited") boolean limited) {
+            @JsonProperty("limited") boolean hasLimits) {
         public Stream {
-            keys = Math.min(keys, MOST_KEYS);
+            keys = Math.min(keys, MAX_KEYS);
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
  * counted.
  */
 public final class Intervals {
-    private static final int MOST = 1000;
+    private static final int MAX_INTERVALS = 1000;
 
     private final List<Interval> list = new ArrayList<>();
     private long messages;
@@ -20,7 +20,7 @@ public final class Intervals {
         Interval last = list.isEmpty() ? null : list.get(list.size() - 1);
         if (omitted == 0 && last != null && last.writer().equals(writer) && last.last() + 1 == counter) {
             list.set(list.size() - 1, new Interval(writer, last.first(), counter));
-        } else if (list.size() < MOST) {
+        } else if (list.size() < MAX_INTERVALS) {
             list.add(new Interval(writer, counter, counter));
         } else {
             omitted++;

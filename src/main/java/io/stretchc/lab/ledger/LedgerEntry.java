@@ -77,14 +77,14 @@ public sealed interface LedgerEntry {
     /**
      * The writers of a site connected to a server.
      *
-     * @param home whether the server is in their own site
+     * @param inOwnSite whether the server is in their own site
      */
     @JsonTypeName("moved")
     record Moved(
             @JsonProperty("at") long at,
             @JsonProperty("site") String site,
             @JsonProperty("server") String server,
-            @JsonProperty("home") boolean home)
+            @JsonProperty("home") boolean inOwnSite)
             implements LedgerEntry {}
 
     /** The run ended normally. Without this entry, the ledger was cut off. */

@@ -12,15 +12,15 @@ import java.util.TreeMap;
  */
 public final class LedgerIndex {
     private final Header header;
-    private final Tally tally = new Tally(null);
-    private final SortedMap<String, Integer> writers = new TreeMap<>();
-    final List<Track> tracks = new ArrayList<>();
-    private final SortedMap<String, Long> floors = new TreeMap<>();
+    private final CountingSink tally = new CountingSink(null);
+    private final SortedMap<String, Integer> writerIndexes = new TreeMap<>();
+    final List<WriterHistory> histories = new ArrayList<>();
+    private final SortedMap<String, Long> highestAckFloors = new TreeMap<>();
     /** Ack floors that went back while the load ran, including those that recovered later. */
-    final List<FloorBack> dips = new ArrayList<>();
+    final List<FloorBack> ackFloorRegressions = new ArrayList<>();
 
     private final List<LedgerEntry.Moved> moves = new ArrayList<>();
-    private long last;
+    private long lastEntryAt;
     private boolean ended;
     private boolean torn;
 
@@ -36,55 +36,56 @@ public final class LedgerIndex {
             if (!streams.contains(writer.stream())) {
                 throw new LedgerException("writer " + writer.id() + " has the unknown stream " + writer.stream());
             }
-            if (writers.put(writer.id(), tracks.size()) != null) {
+            if (writerIndexes.put(writer.id(), histories.size()) != null) {
                 throw new LedgerException("the writer " + writer.id() + " is named twice");
             }
-            tracks.add(new Track(writer.id(), streams.indexOf(writer.stream())));
+            histories.add(new WriterHistory(writer.id(), streams.indexOf(writer.stream())));
         }
         tally.begin(header);
     }
 
     /** Adds an entry. */
     public void add(LedgerEntry entry) throws LedgerException {
-        last = Math.max(last, entry.at());
+        lastEntryAt = Math.max(lastEntryAt, entry.at());
         if (entry instanceof LedgerEntry.Sent sent) {
-            int writer = writer(sent.writer());
+            int writer = writerIndex(sent.writer());
             if (writer < 0) {
                 throw new LedgerException("there is no writer " + sent.writer() + " in the header");
             }
-            Track track = tracks.get(writer);
-            if (sent instanceof LedgerEntry.Ack ack && !stream(track).equals(ack.stream())) {
+            WriterHistory history = histories.get(writer);
+            if (sent instanceof LedgerEntry.Ack ack && !streamOf(history).equals(ack.stream())) {
                 throw new LedgerException("writer " + ack.writer() + " does not send to the stream " + ack.stream());
             }
-            track.add(sent);
-        } else if (entry instanceof LedgerEntry.Taken taken) {
-            if (header.streams().stream().noneMatch(s -> s.name().equals(taken.stream()))) {
-                throw new LedgerException("there is no stream " + taken.stream() + " in the header");
+            history.add(sent);
+        } else if (entry instanceof LedgerEntry.Taken consumed) {
+            if (header.streams().stream().noneMatch(s -> s.name().equals(consumed.stream()))) {
+                throw new LedgerException("there is no stream " + consumed.stream() + " in the header");
             }
-            int writer = writer(taken.writer());
-            if (writer >= 0 && stream(tracks.get(writer)).equals(taken.stream())) {
-                tracks.get(writer).take(taken);
+            int writer = writerIndex(consumed.writer());
+            if (writer >= 0 && streamOf(histories.get(writer)).equals(consumed.stream())) {
+                histories.get(writer).recordDelivery(consumed);
             }
         } else if (entry instanceof LedgerEntry.Floor floor) {
             add(floor);
-        } else if (entry instanceof LedgerEntry.Moved moved) {
-            moves.add(moved);
+        } else if (entry instanceof LedgerEntry.Moved connected) {
+            moves.add(connected);
         } else {
             ended = true;
         }
         tally.add(entry);
     }
 
-    private String stream(Track track) {
-        return header.streams().get(track.stream).name();
+    private String streamOf(WriterHistory history) {
+        return header.streams().get(history.stream).name();
     }
 
     private void add(LedgerEntry.Floor floor) {
-        long highest = floor(floor.stream(), floor.consumer());
+        long highest = highestAckFloor(floor.stream(), floor.consumer());
         if (floor.sequence() < highest) {
-            dips.add(new FloorBack(floor.stream(), floor.consumer(), highest, floor.sequence(), floor.at()));
+            ackFloorRegressions.add(
+                    new FloorBack(floor.stream(), floor.consumer(), highest, floor.sequence(), floor.at()));
         }
-        floors.merge(floor.stream() + " " + floor.consumer(), floor.sequence(), Math::max);
+        highestAckFloors.merge(floor.stream() + " " + floor.consumer(), floor.sequence(), Math::max);
     }
 
     /** Records that the last line was cut off. */
@@ -97,8 +98,8 @@ public final class LedgerIndex {
     }
 
     /** The time of the last entry. */
-    long last() {
-        return last;
+    long lastEntryAt() {
+        return lastEntryAt;
     }
 
     /** Returns whether the run ended normally. */
@@ -118,35 +119,39 @@ public final class LedgerIndex {
 
     /** The counts, by stream. */
     public SortedMap<String, Counted> counted() {
-        return tally.counted();
+        return tally.counts();
     }
 
     /** The highest ack floor seen of a consumer; -1 if none was seen. */
-    long floor(String stream, String consumer) {
-        return floors.getOrDefault(stream + " " + consumer, -1L);
+    long highestAckFloor(String stream, String consumer) {
+        return highestAckFloors.getOrDefault(stream + " " + consumer, -1L);
     }
 
     /** The index of a writer; -1 if it is unknown. */
-    int writer(String id) {
-        return writers.getOrDefault(id, -1);
+    int writerIndex(String id) {
+        return writerIndexes.getOrDefault(id, -1);
     }
 
     /** The longest time without an ack of a stream between the first attempt and the last. */
-    Silence silence(int stream) {
-        List<Track> here =
-                tracks.stream().filter(t -> t.stream == stream && t.size() > 0).toList();
-        long from = here.stream().mapToLong(t -> t.message(1).sentAt).min().orElse(0);
-        long[] acks = here.stream()
-                .flatMap(Track::messages)
-                .filter(Track.Message::acked)
+    AckGap longestAckGap(int stream) {
+        List<WriterHistory> streamWriters = histories.stream()
+                .filter(t -> t.stream == stream && t.size() > 0)
+                .toList();
+        long from =
+                streamWriters.stream().mapToLong(t -> t.message(1).sentAt).min().orElse(0);
+        long[] acks = streamWriters.stream()
+                .flatMap(WriterHistory::messages)
+                .filter(WriterHistory.Message::isAcked)
                 .mapToLong(m -> m.ackedAt)
                 .sorted()
                 .toArray();
-        var longest = new Silence(from, 0);
+        var longest = new AckGap(from, 0);
         for (long ack : acks) {
             longest = longest.orLonger(from, ack);
             from = Math.max(from, ack);
         }
-        return longest.orLonger(from, here.stream().mapToLong(t -> t.last).max().orElse(0));
+        return longest.orLonger(
+                from,
+                streamWriters.stream().mapToLong(t -> t.lastAttemptAt).max().orElse(0));
     }
 }

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** The content of a message of a load. */
 public record Payload(String run, String writer, long counter) {
-    private static final Pattern FORM = Pattern.compile("load ([a-z0-9]{1,40}) ([a-z0-9]{1,40}) ([1-9][0-9]{0,17})");
+    private static final Pattern FORMAT = Pattern.compile("load ([a-z0-9]{1,40}) ([a-z0-9]{1,40}) ([1-9][0-9]{0,17})");
 
     /** The payload as it is sent. */
     public String text() {
@@ -29,9 +29,9 @@ public record Payload(String run, String writer, long counter) {
 
     /** Reads a payload; empty if the message is not from a load. */
     public static Optional<Payload> parse(String text) {
-        Matcher m = FORM.matcher(text);
-        return m.matches()
-                ? Optional.of(new Payload(m.group(1), m.group(2), Long.parseLong(m.group(3))))
+        Matcher matcher = FORMAT.matcher(text);
+        return matcher.matches()
+                ? Optional.of(new Payload(matcher.group(1), matcher.group(2), Long.parseLong(matcher.group(3))))
                 : Optional.empty();
     }
 }

@@ -11,11 +11,11 @@ public final class Readback {
     static final int FOREIGN = -1;
 
     /** The index of a writer that the header of this run does not name. */
-    static final int STRANGER = -2;
+    static final int UNKNOWN_WRITER = -2;
 
-    private static final String NOBODY = "nobody";
+    private static final String NO_SERVER = "nobody";
 
-    private final LedgerIndex book;
+    private final LedgerIndex ledger;
     private final String server;
     final List<Message> messages = new ArrayList<>();
     private final Map<String, Long> others = new HashMap<>();
@@ -29,19 +29,19 @@ public final class Readback {
     record Message(long sequence, int writer, long counter) {}
 
     /** An empty copy. */
-    public Readback(LedgerIndex book, String server) {
-        this.book = book;
+    public Readback(LedgerIndex ledger, String server) {
+        this.ledger = ledger;
         this.server = server;
     }
 
     /** The result for a stream that no longer exists: it has no messages, and no server holds it. */
-    public static Readback gone(LedgerIndex book) {
-        return new Readback(book, NOBODY);
+    public static Readback ofDeletedStream(LedgerIndex ledger) {
+        return new Readback(ledger, NO_SERVER);
     }
 
     /** Returns whether the stream does not exist. An empty stream exists. */
-    boolean isGone() {
-        return server.equals(NOBODY);
+    boolean isStreamDeleted() {
+        return server.equals(NO_SERVER);
     }
 
     /** The server that holds the copy. */
@@ -56,62 +56,62 @@ public final class Readback {
      */
     public void add(long sequence, String subject, String text) {
         Payload payload = Payload.parse(text)
-                .filter(p -> p.run().equals(book.header().run()))
+                .filter(p -> p.run().equals(ledger.header().run()))
                 .orElse(null);
         if (payload == null) {
             messages.add(new Message(sequence, FOREIGN, text.hashCode()));
-            other(subject, sequence);
+            recordForeignKeys(subject, sequence);
         } else {
-            int writer = book.writer(payload.writer());
-            messages.add(new Message(sequence, writer < 0 ? STRANGER : writer, payload.counter()));
+            int writer = ledger.writerIndex(payload.writer());
+            messages.add(new Message(sequence, writer < 0 ? UNKNOWN_WRITER : writer, payload.counter()));
         }
     }
 
     /** Records the keys of this run's writers under which another sender stored a value. */
-    private void other(String subject, long sequence) {
+    private void recordForeignKeys(String subject, long sequence) {
         for (String token : subject.split("\\.", -1)) {
             int dash = token.lastIndexOf('-');
-            if (dash > 0 && book.writer(token.substring(0, dash)) >= 0) {
+            if (dash > 0 && ledger.writerIndex(token.substring(0, dash)) >= 0) {
                 others.merge(token, sequence, Math::max);
             }
         }
     }
 
     /** The highest sequence at which another sender stored a value of a key; 0 if there is none. */
-    long others(String key) {
+    long lastForeignSequence(String key) {
         return others.getOrDefault(key, 0L);
     }
 
     /** The sequence of the last message; 0 if there is none. */
-    public long last() {
+    public long lastSequence() {
         return messages.isEmpty() ? 0 : messages.get(messages.size() - 1).sequence();
     }
 
     /** The sequence of a message; more than any other behind the last one. */
-    long sequence(int i) {
-        return i < messages.size() ? messages.get(i).sequence() : Long.MAX_VALUE;
+    long sequenceAt(int index) {
+        return index < messages.size() ? messages.get(index).sequence() : Long.MAX_VALUE;
     }
 
     /** Returns whether another sender wrote a message. */
-    boolean foreign(int i) {
-        return messages.get(i).writer() == FOREIGN;
+    boolean isForeign(int index) {
+        return messages.get(index).writer() == FOREIGN;
     }
 
     /** Describes what there is at a sequence, if that is where a message is. */
-    String identity(int i, long at) {
-        if (sequence(i) != at) {
+    String describe(int index, long sequence) {
+        if (sequenceAt(index) != sequence) {
             return "nothing";
         }
-        Message message = messages.get(i);
+        Message message = messages.get(index);
         return message.writer() == FOREIGN
                 ? "a message of another sender"
-                : writer(message, "a stranger") + ":" + message.counter();
+                : writerName(message, "a stranger") + ":" + message.counter();
     }
 
     /** The name of the writer, or of one that the header does not have. */
-    String writer(Message message, String stranger) {
+    String writerName(Message message, String unknownName) {
         return message.writer() < 0
-                ? stranger
-                : book.header().writers().get(message.writer()).id();
+                ? unknownName
+                : ledger.header().writers().get(message.writer()).id();
     }
 }

@@ -12,28 +12,28 @@ import org.jspecify.annotations.Nullable;
  * @param leader the server whose copy was compared with the ledger; null if there was none, in which case only the
  *     figures of the ledger mean anything
  * @param lost acknowledged messages that are missing from the leader's copy without another explanation
- * @param held the number of lost messages that other servers still have, by server
- * @param rpo nanoseconds from sending the first lost message to the ack of the last one; 0 if none is lost
+ * @param lostButHeld the number of lost messages that other servers still have, by server
+ * @param rpoNanos nanoseconds from sending the first lost message to the ack of the last one; 0 if none is lost
  * @param duplicated messages that are stored at more than one sequence
  * @param unexpected messages in the stream that were never sent according to the ledger
  * @param divergences copies that contradict the leader's
  * @param behind the number of the leader's last messages that a copy does not have yet, by server
- * @param copies the number of messages on each server that was read
+ * @param messagesByServer the number of messages on each server that was read
  */
 public record StreamAudit(
         Header.Stream stream,
         @Nullable String leader,
         Counts counts,
-        Map<Loss, Intervals> lost,
-        SortedMap<String, Long> held,
-        long rpo,
-        Silence silence,
+        Map<LossPosition, Intervals> lost,
+        SortedMap<String, Long> lostButHeld,
+        long rpoNanos,
+        AckGap longestAckGap,
         Intervals duplicated,
         Intervals unexpected,
         List<Divergence> divergences,
         SortedMap<String, Long> behind,
         List<FloorBack> floorsBack,
-        SortedMap<String, Integer> copies,
+        SortedMap<String, Integer> messagesByServer,
         SortedMap<String, String> unread) {
     /**
      * Numbers of messages.
@@ -46,10 +46,10 @@ public record StreamAudit(
      * @param unknown not read, and the outcome of sending was unknown
      * @param refused refused at every attempt, and not read
      * @param overwritten acknowledged, and replaced by a later message with the same key from any sender
-     * @param taken acknowledged, removed from the stream, and delivered to a consumer before
-     * @param untold acknowledged and removed, perhaps legitimately: by a consumer after the end of the ledger, or by
+     * @param consumed acknowledged, removed from the stream, and delivered to a consumer before
+     * @param undetermined acknowledged and removed, perhaps legitimately: by a consumer after the end of the ledger, or by
      *     the limits of the stream
-     * @param beyond read, but sent after the ledger was cut off
+     * @param beyondLedger read, but sent after the ledger was cut off
      * @param foreign read, but not from this run
      */
     public record Counts(
@@ -61,9 +61,9 @@ public record StreamAudit(
             @JsonProperty("unknown") long unknown,
             @JsonProperty("refused") long refused,
             @JsonProperty("overwritten") long overwritten,
-            @JsonProperty("taken") long taken,
-            @JsonProperty("cannot_tell") long untold,
-            @JsonProperty("beyond_ledger") long beyond,
+            @JsonProperty("taken") long consumed,
+            @JsonProperty("cannot_tell") long undetermined,
+            @JsonProperty("beyond_ledger") long beyondLedger,
             @JsonProperty("foreign") long foreign,
             @JsonProperty("timeouts") long timeouts,
             @JsonProperty("refusals") long refusals) {}
@@ -74,12 +74,13 @@ public record StreamAudit(
     }
 
     /** Returns whether a copy has a message of this run. */
-    public boolean seen() {
-        return counts.ok() - counts.taken() + counts.beyond() + unexpected.messages() > 0 || !held.isEmpty();
+    public boolean hasMessagesOfRun() {
+        return counts.ok() - counts.consumed() + counts.beyondLedger() + unexpected.messages() > 0
+                || !lostButHeld.isEmpty();
     }
 
     /** Returns whether a promise is broken. */
-    public boolean broken() {
+    public boolean hasViolation() {
         return lostMessages() > 0
                 || duplicated.messages() > 0
                 || unexpected.messages() > 0

@@ -2,8 +2,8 @@ package io.stretchc.lab.load;
 
 import io.stretchc.lab.codec.LedgerCodec;
 import io.stretchc.lab.ledger.Header;
-import io.stretchc.lab.ledger.Journal;
 import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerSink;
 import io.stretchc.platform.system.OwnerOnly;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.Set;
  * A ledger that is being written. It is buffered; the load flushes it every second, and closing it forces it to disk.
  * Only its owner can read the file. If the disk is full, the load goes on, and closing the ledger reports the fault.
  */
-public final class LedgerFile implements Journal, AutoCloseable {
+public final class LedgerFile implements LedgerSink, AutoCloseable {
     private final Path file;
     private final FileChannel channel;
     private final PrintWriter out;

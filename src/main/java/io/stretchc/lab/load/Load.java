@@ -1,11 +1,11 @@
 package io.stretchc.lab.load;
 
 import io.stretchc.lab.ledger.Counted;
+import io.stretchc.lab.ledger.CountingSink;
 import io.stretchc.lab.ledger.Header;
-import io.stretchc.lab.ledger.Journal;
 import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerSink;
 import io.stretchc.lab.ledger.StreamKind;
-import io.stretchc.lab.ledger.Tally;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.system.Threads;
 import java.time.Duration;
@@ -31,39 +31,44 @@ import java.util.function.LongSupplier;
  * outcomes as possible are unknown.
  */
 public final class Load {
-    private static final int KEYS = 16;
+    private static final int KEYS_PER_WRITER = 16;
     private static final String CONSUMER = "LOAD";
-    private static final Duration SHORT_DRAIN = Duration.ofSeconds(8);
+    private static final Duration DRAIN_TIMEOUT_AFTER_STOP = Duration.ofSeconds(8);
 
-    private final LoadPlan plan;
-    private final LoadTransport wire;
-    private final Tally journal;
+    private final LoadPlan settings;
+    private final LoadTransport transport;
+    private final CountingSink ledger;
     private final LongSupplier nanoTime;
     private final LongSupplier clock;
-    private final AtomicLong zero = new AtomicLong();
-    private final AtomicLong sending = new AtomicLong();
-    private final InstantSource wall;
+    private final AtomicLong originNanos = new AtomicLong();
+    private final AtomicLong sendingSince = new AtomicLong();
+    private final InstantSource wallClock;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final AtomicBoolean draining = new AtomicBoolean();
     private final AtomicBoolean finishing = new AtomicBoolean();
     private final AtomicBoolean stopped = new AtomicBoolean();
-    private final List<LoadTransport.Found> found = new ArrayList<>();
-    private final List<Writer> writers = new ArrayList<>();
+    private final List<LoadTransport.TargetStream> targetStreams = new ArrayList<>();
+    private final List<LoadWriter> writers = new ArrayList<>();
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
-    private final List<LoadConsumer> drinkers = new ArrayList<>();
+    private final List<LoadConsumer> consumers = new ArrayList<>();
 
     /**
      * Creates a load.
      *
      * @param nanoTime a steady clock in nanoseconds, with any origin
      */
-    public Load(LoadPlan plan, LoadTransport wire, Journal journal, LongSupplier nanoTime, InstantSource wall) {
-        this.plan = plan;
-        this.wire = wire;
-        this.journal = new Tally(journal);
-        this.clock = () -> nanoTime.getAsLong() - zero.get();
+    public Load(
+            LoadPlan settings,
+            LoadTransport transport,
+            LedgerSink ledger,
+            LongSupplier nanoTime,
+            InstantSource wallClock) {
+        this.settings = settings;
+        this.transport = transport;
+        this.ledger = new CountingSink(ledger);
+        this.clock = () -> nanoTime.getAsLong() - originNanos.get();
         this.nanoTime = nanoTime;
-        this.wall = wall;
+        this.wallClock = wallClock;
     }
 
     /** Ends the load early; any thread may call this. Open messages are still awaited for a short while. */
@@ -74,35 +79,35 @@ public final class Load {
     /**
      * Runs the load to its end.
      *
-     * @param watcher receives the progress every second
+     * @param progressListener receives the progress every second
      * @return the counts, by stream
      */
-    public SortedMap<String, Counted> run(Consumer<LoadProgress> watcher) throws StretchcException {
+    public SortedMap<String, Counted> run(Consumer<LoadProgress> progressListener) throws StretchcException {
         Header header = prepare();
-        journal.begin(header);
+        ledger.begin(header);
         ScheduledExecutorService executor = Threads.timers("load", 2);
         try {
             connect(header, executor);
             var threads = new ArrayList<Thread>();
-            drinkers.forEach(d -> threads.add(Threads.start("consumer", d)));
-            begin(executor);
-            timers.add(executor.scheduleAtFixedRate(() -> watcher.accept(progress()), 1, 1, TimeUnit.SECONDS));
-            boolean early = stop.await(plan.length().toNanos(), TimeUnit.NANOSECONDS);
-            check();
-            drain(early ? SHORT_DRAIN : plan.drain(), threads);
+            consumers.forEach(d -> threads.add(Threads.start("consumer", d)));
+            startWriters(executor);
+            timers.add(executor.scheduleAtFixedRate(() -> progressListener.accept(progress()), 1, 1, TimeUnit.SECONDS));
+            boolean stoppedEarly = stop.await(settings.duration().toNanos(), TimeUnit.NANOSECONDS);
+            checkTimers();
+            drain(stoppedEarly ? DRAIN_TIMEOUT_AFTER_STOP : settings.drainTimeout(), threads);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            writers.forEach(Writer::close);
+            writers.forEach(LoadWriter::close);
             stopped.set(true);
             executor.shutdownNow();
         }
-        journal.add(new LedgerEntry.End(clock.getAsLong()));
-        return journal.counted();
+        ledger.add(new LedgerEntry.End(clock.getAsLong()));
+        return ledger.counts();
     }
 
     /** A timer that ended by itself met a bug in this program. */
-    private void check() throws InterruptedException {
+    private void checkTimers() throws InterruptedException {
         for (ScheduledFuture<?> timer : timers) {
             if (timer.isDone()) {
                 try {
@@ -116,84 +121,104 @@ public final class Load {
 
     private Header prepare() throws StretchcException {
         var streams = new ArrayList<Header.Stream>();
-        for (StreamSetup setup : plan.streams()) {
-            LoadTransport.Found stream = wire.ensure(setup);
-            found.add(stream);
+        for (StreamSetup setup : settings.streams()) {
+            LoadTransport.TargetStream stream = transport.ensureStream(setup);
+            targetStreams.add(stream);
             streams.add(new Header.Stream(
                     setup.name(),
                     stream.kind(),
                     stream.replicas(),
-                    stream.kind() == StreamKind.LATEST ? KEYS : 0,
-                    setup.consumer() && stream.kind() != StreamKind.LATEST ? CONSUMER : null,
-                    stream.limited()));
+                    stream.kind() == StreamKind.LATEST ? KEYS_PER_WRITER : 0,
+                    setup.hasConsumer() && stream.kind() != StreamKind.LATEST ? CONSUMER : null,
+                    stream.hasLimits()));
         }
-        var names = new ArrayList<Header.Writer>();
-        for (LoadSite site : plan.sites()) {
-            for (StreamSetup setup : plan.streams()) {
-                for (int i = 0; i < plan.writers(); i++) {
-                    names.add(new Header.Writer("w" + (names.size() + 1), site.name(), setup.name()));
+        var writerEntries = new ArrayList<Header.Writer>();
+        for (LoadSite site : settings.sites()) {
+            for (StreamSetup setup : settings.streams()) {
+                for (int i = 0; i < settings.writers(); i++) {
+                    writerEntries.add(new Header.Writer("w" + (writerEntries.size() + 1), site.name(), setup.name()));
                 }
             }
         }
-        zero.set(nanoTime.getAsLong());
-        return new Header(plan.run(), wall.instant(), plan.account(), wire.cluster(), streams, names);
+        originNanos.set(nanoTime.getAsLong());
+        return new Header(
+                settings.run(), wallClock.instant(), settings.account(), transport.cluster(), streams, writerEntries);
     }
 
     private void connect(Header header, ScheduledExecutorService executor) throws StretchcException {
-        for (LoadSite site : plan.sites()) {
-            LoadTransport.Line line = wire.line(
+        for (LoadSite site : settings.sites()) {
+            LoadTransport.Publisher publisher = transport.openPublisher(
                     site,
-                    (server, home) -> journal.add(new LedgerEntry.Moved(clock.getAsLong(), site.name(), server, home)));
-            for (Header.Writer name : header.writers()) {
-                if (name.site().equals(site.name())) {
-                    int at = header.streams().stream()
+                    (server, inOwnSite) ->
+                            ledger.add(new LedgerEntry.Moved(clock.getAsLong(), site.name(), server, inOwnSite)));
+            for (Header.Writer writerEntry : header.writers()) {
+                if (writerEntry.site().equals(site.name())) {
+                    int streamIndex = header.streams().stream()
                             .map(Header.Stream::name)
                             .toList()
-                            .indexOf(name.stream());
-                    writers.add(new Writer(
-                            name, plan, found.get(at), header.streams().get(at), line, journal, clock, executor));
+                            .indexOf(writerEntry.stream());
+                    writers.add(new LoadWriter(
+                            writerEntry,
+                            settings,
+                            targetStreams.get(streamIndex),
+                            header.streams().get(streamIndex),
+                            publisher,
+                            ledger,
+                            clock,
+                            executor));
                 }
             }
         }
-        for (StreamSetup setup : plan.streams()) {
-            if (setup.consumer()) {
-                LoadTransport.Tap tap = wire.tap(setup.name(), CONSUMER);
-                LongConsumer nap = LockSupport::parkNanos;
-                drinkers.add(new LoadConsumer(
-                        plan.run(), setup.name(), CONSUMER, tap, journal, clock, nap, finishing, stopped));
+        for (StreamSetup setup : settings.streams()) {
+            if (setup.hasConsumer()) {
+                LoadTransport.Subscription subscription = transport.subscribe(setup.name(), CONSUMER);
+                LongConsumer pause = LockSupport::parkNanos;
+                consumers.add(new LoadConsumer(
+                        settings.run(),
+                        setup.name(),
+                        CONSUMER,
+                        subscription,
+                        ledger,
+                        clock,
+                        pause,
+                        finishing,
+                        stopped));
             }
         }
     }
 
     /** Writers take turns, so that their messages are spread evenly over time. */
-    private void begin(ScheduledExecutorService executor) {
-        sending.set(clock.getAsLong());
-        long between = 1_000_000_000L * writers.size() / Math.max(1, plan.rate());
+    private void startWriters(ScheduledExecutorService executor) {
+        sendingSince.set(clock.getAsLong());
+        long intervalNanos = 1_000_000_000L * writers.size() / Math.max(1, settings.rate());
         for (int i = 0; i < writers.size(); i++) {
-            Writer writer = writers.get(i);
+            LoadWriter writer = writers.get(i);
             timers.add(executor.scheduleAtFixedRate(
-                    writer::next, between * i / writers.size(), Math.max(1, between), TimeUnit.NANOSECONDS));
+                    writer::sendNext,
+                    intervalNanos * i / writers.size(),
+                    Math.max(1, intervalNanos),
+                    TimeUnit.NANOSECONDS));
         }
     }
 
-    private void drain(Duration patience, List<Thread> consumers) throws InterruptedException {
+    private void drain(Duration timeout, List<Thread> consumerThreads) throws InterruptedException {
         draining.set(true);
-        writers.forEach(Writer::finish);
-        long end = clock.getAsLong() + patience.toNanos();
-        while (writers.stream().anyMatch(w -> w.open() > 0) && clock.getAsLong() < end) {
+        writers.forEach(LoadWriter::finish);
+        long deadline = clock.getAsLong() + timeout.toNanos();
+        while (writers.stream().anyMatch(w -> w.inFlight() > 0) && clock.getAsLong() < deadline) {
             LockSupport.parkNanos(20_000_000);
         }
         finishing.set(true);
-        for (Thread t : consumers) {
-            t.join(Math.max(1, (end - clock.getAsLong()) / 1_000_000));
+        for (Thread thread : consumerThreads) {
+            thread.join(Math.max(1, (deadline - clock.getAsLong()) / 1_000_000));
         }
     }
 
     private LoadProgress progress() {
         return new LoadProgress(
-                (clock.getAsLong() - sending.get()) / 1_000_000_000,
+                (clock.getAsLong() - sendingSince.get()) / 1_000_000_000,
                 draining.get(),
-                writers.stream().mapToLong(Writer::open).sum(),
-                journal.counted());
+                writers.stream().mapToLong(LoadWriter::inFlight).sum(),
+                ledger.counts());
     }
 }

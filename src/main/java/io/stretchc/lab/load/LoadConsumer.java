@@ -1,7 +1,7 @@
 package io.stretchc.lab.load;
 
-import io.stretchc.lab.ledger.Journal;
 import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerSink;
 import io.stretchc.lab.ledger.Payload;
 import java.time.Duration;
 import java.util.List;
@@ -14,66 +14,67 @@ import java.util.function.LongSupplier;
  * Takes messages of a stream through a durable consumer and acknowledges each of them, until it is told to stop and no
  * message is left.
  *
- * @param load the run whose messages it takes
+ * @param runId the run whose messages it takes
  * @param clock a steady clock in nanoseconds
  * @param pause waits for a number of nanoseconds
  * @param finishing whether it ends after the remaining messages are taken
  * @param stopped whether it ends at once
  */
 record LoadConsumer(
-        String load,
+        String runId,
         String stream,
         String consumer,
-        LoadTransport.Tap tap,
-        Journal journal,
+        LoadTransport.Subscription subscription,
+        LedgerSink ledger,
         LongSupplier clock,
         LongConsumer pause,
         AtomicBoolean finishing,
         AtomicBoolean stopped)
         implements Runnable {
-    private static final int BATCH = 200;
-    private static final Duration WAIT = Duration.ofMillis(500);
-    private static final long FLOOR_EVERY = 1_000_000_000;
-    private static final int DRY = 3;
+    private static final int BATCH_SIZE = 200;
+    private static final Duration FETCH_TIMEOUT = Duration.ofMillis(500);
+    private static final long ACK_FLOOR_INTERVAL_NANOS = 1_000_000_000;
+    private static final int EMPTY_FETCHES_TO_FINISH = 3;
 
     @Override
     public void run() {
-        long asked = clock.getAsLong();
-        int dry = 0;
-        while (!stopped.get() && (dry < DRY || !finishing.get())) {
-            long begin = clock.getAsLong();
-            List<LoadTransport.Taken> messages = tap.take(BATCH, WAIT);
+        long ackFloorReadAt = clock.getAsLong();
+        int emptyFetches = 0;
+        while (!stopped.get() && (emptyFetches < EMPTY_FETCHES_TO_FINISH || !finishing.get())) {
+            long fetchStart = clock.getAsLong();
+            List<LoadTransport.Delivery> messages = subscription.fetch(BATCH_SIZE, FETCH_TIMEOUT);
             if (messages.isEmpty()) { // a server refuses at once while the consumer has no leader
-                pause.accept(WAIT.toNanos() - (clock.getAsLong() - begin));
+                pause.accept(FETCH_TIMEOUT.toNanos() - (clock.getAsLong() - fetchStart));
             }
-            for (LoadTransport.Taken message : messages) {
-                take(message);
+            for (LoadTransport.Delivery message : messages) {
+                consume(message);
             }
-            dry = messages.isEmpty() && finishing.get() ? dry + 1 : 0;
-            if (clock.getAsLong() - asked > FLOOR_EVERY || dry == DRY) {
-                floor();
-                asked = clock.getAsLong();
+            emptyFetches = messages.isEmpty() && finishing.get() ? emptyFetches + 1 : 0;
+            if (clock.getAsLong() - ackFloorReadAt > ACK_FLOOR_INTERVAL_NANOS
+                    || emptyFetches == EMPTY_FETCHES_TO_FINISH) {
+                recordAckFloor();
+                ackFloorReadAt = clock.getAsLong();
             }
         }
     }
 
     /** A message of another load is recorded without a writer: its counter would be mistaken for one of this run. */
-    private void take(LoadTransport.Taken message) {
-        var payload = Payload.parse(message.text()).filter(p -> p.run().equals(load));
-        journal.add(new LedgerEntry.Taken(
+    private void consume(LoadTransport.Delivery message) {
+        var payload = Payload.parse(message.text()).filter(p -> p.run().equals(runId));
+        ledger.add(new LedgerEntry.Taken(
                 clock.getAsLong(),
                 payload.map(Payload::writer).orElse(""),
                 payload.map(Payload::counter).orElse(0L),
                 stream,
                 consumer,
                 message.sequence()));
-        tap.acknowledge(message);
+        subscription.acknowledge(message);
     }
 
-    private void floor() {
-        OptionalLong floor = tap.floor();
+    private void recordAckFloor() {
+        OptionalLong floor = subscription.ackFloor();
         if (floor.isPresent()) {
-            journal.add(new LedgerEntry.Floor(clock.getAsLong(), stream, consumer, floor.getAsLong()));
+            ledger.add(new LedgerEntry.Floor(clock.getAsLong(), stream, consumer, floor.getAsLong()));
         }
     }
 }

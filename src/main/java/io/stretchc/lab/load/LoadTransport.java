@@ -13,13 +13,13 @@ public interface LoadTransport extends AutoCloseable {
     String cluster();
 
     /** Makes sure that a stream exists and accepts the messages of the load. */
-    Found ensure(StreamSetup setup) throws StretchcException;
+    TargetStream ensureStream(StreamSetup setup) throws StretchcException;
 
     /** Connects the writers of a site, to its own servers if one of them can be reached. */
-    Line line(LoadSite site, Watcher watcher) throws StretchcException;
+    Publisher openPublisher(LoadSite site, ConnectionListener listener) throws StretchcException;
 
     /** Opens a durable consumer with explicit acks, and creates it if it is missing. */
-    Tap tap(String stream, String consumer) throws StretchcException;
+    Subscription subscribe(String stream, String consumer) throws StretchcException;
 
     @Override
     void close();
@@ -27,12 +27,12 @@ public interface LoadTransport extends AutoCloseable {
     /**
      * A stream as it was found.
      *
-     * @param limited whether its own limits may drop messages
-     * @param window how long it recognises a {@code Nats-Msg-Id}; a message that is sent again later may be stored
+     * @param hasLimits whether its own limits may drop messages
+     * @param duplicateWindow how long it recognises a {@code Nats-Msg-Id}; a message that is sent again later may be stored
      *     twice
      * @param subject its first subject, with wildcards
      */
-    record Found(StreamKind kind, int replicas, boolean limited, Duration window, String subject) {
+    record TargetStream(StreamKind kind, int replicas, boolean hasLimits, Duration duplicateWindow, String subject) {
         /** The subject, with the token of a writer in place of the wildcards. */
         String subject(String token) {
             return subject.replace("*", token).replaceFirst(">$", token);
@@ -40,28 +40,29 @@ public interface LoadTransport extends AutoCloseable {
     }
 
     /** Receives the server that a line is connected to whenever it changes. */
-    interface Watcher {
-        void connected(String server, boolean home);
+    interface ConnectionListener {
+        void connected(String server, boolean inOwnSite);
     }
 
     /** Sends messages. */
-    interface Line {
+    interface Publisher {
         /** Sends a message. An answer always comes, at the latest when {@code patience} is over. */
-        CompletionStage<Answer> send(String stream, String subject, String messageId, String text, Duration patience);
+        CompletionStage<PublishResult> publish(
+                String stream, String subject, String messageId, String text, Duration timeout);
     }
 
     /** Takes messages of a stream. */
-    interface Tap {
+    interface Subscription {
         /** The next messages; empty if there are none or the consumer cannot be reached now. */
-        List<Taken> take(int most, Duration patience);
+        List<Delivery> fetch(int maxMessages, Duration timeout);
 
         /** Acknowledges a message, without knowing whether the ack arrives. */
-        void acknowledge(Taken message);
+        void acknowledge(Delivery message);
 
         /** The stream sequence up to which the server has every ack; empty if it does not answer now. */
-        OptionalLong floor();
+        OptionalLong ackFloor();
     }
 
     /** A message as a consumer received it. */
-    record Taken(long sequence, String text, String reply) {}
+    record Delivery(long sequence, String text, String reply) {}
 }

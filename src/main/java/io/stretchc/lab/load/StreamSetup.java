@@ -8,8 +8,8 @@ import java.util.List;
  *
  * @param subjects the subjects to create it with; ignored if it exists
  * @param tags tags of the servers on which it may be placed; any server if empty
- * @param create whether to create it if it is missing
- * @param consumer whether a durable consumer takes part
+ * @param createIfMissing whether to create it if it is missing
+ * @param hasConsumer whether a durable consumer takes part
  */
 public record StreamSetup(
         String name,
@@ -17,5 +17,5 @@ public record StreamSetup(
         List<String> subjects,
         int replicas,
         List<String> tags,
-        boolean create,
-        boolean consumer) {}
+        boolean createIfMissing,
+        boolean hasConsumer) {}

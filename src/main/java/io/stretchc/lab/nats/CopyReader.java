@@ -43,16 +43,16 @@ import org.jspecify.annotations.Nullable;
  * <p>A work queue accepts no second consumer, so only its leader is read, message by message.
  */
 public record CopyReader(JetStreams account) implements AutoCloseable {
-    private static final int TRIES = 10;
-    private static final int BATCH = 1000;
-    private static final int NO_MORE = 404;
-    private static final Duration FORGOTTEN = Duration.ofSeconds(30);
-    private static final Duration ANSWER = Duration.ofSeconds(5);
+    private static final int MAX_ATTEMPTS = 10;
+    private static final int BATCH_SIZE = 1000;
+    private static final int STATUS_NOT_FOUND = 404;
+    private static final Duration INACTIVE_THRESHOLD = Duration.ofSeconds(30);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     /** Connects with a login to the account of the streams. */
-    public static CopyReader connect(Login login) throws QueryFault {
-        return new CopyReader(
-                new JetStreams(Connector.connect(login, o -> o.connectionName("stretchc audit")), login.apiPrefix()));
+    public static CopyReader connect(Login credentials) throws QueryFault {
+        return new CopyReader(new JetStreams(
+                Connector.connect(credentials, o -> o.connectionName("stretchc audit")), credentials.apiPrefix()));
     }
 
     /** The name of the connected cluster; empty if it is unknown. */
@@ -61,98 +61,104 @@ public record CopyReader(JetStreams account) implements AutoCloseable {
     }
 
     /** Nothing of a stream could be read; the reason stands for all of its servers. */
-    private static StreamCopies none(Header.Stream stream, @Nullable Readback leader, String why) {
+    private static StreamCopies unreadable(Header.Stream stream, @Nullable Readback leader, String reason) {
         return new StreamCopies(
-                stream.name(), leader, List.of(), new TreeMap<>(Map.of("the stream", why)), new TreeMap<>());
+                stream.name(), leader, List.of(), new TreeMap<>(Map.of("the stream", reason)), new TreeMap<>());
     }
 
     /** Reads the copies of a stream of a ledger. The result says what could not be read. */
-    public StreamCopies read(LedgerIndex book, Header.Stream stream, Duration patience) {
+    public StreamCopies read(LedgerIndex ledger, Header.Stream stream, Duration timeout) {
         StreamInfo info;
         try {
-            info = account.stream(stream.name(), patience).orElse(null);
+            info = account.stream(stream.name(), timeout).orElse(null);
         } catch (QueryFault e) {
-            return none(stream, null, e.getMessage());
+            return unreadable(stream, null, e.getMessage());
         }
         if (info == null) {
-            return none(stream, Readback.gone(book), "there is no stream of this name any more");
+            return unreadable(stream, Readback.ofDeletedStream(ledger), "there is no stream of this name any more");
         }
         ClusterInfo cluster = info.getClusterInfo();
         if (cluster != null
                 && cluster.getName() != null
                 && Objects.requireNonNullElse(cluster.getLeader(), "").isEmpty()) {
-            return none(stream, null, "It has no leader.");
+            return unreadable(stream, null, "It has no leader.");
         }
-        return stream.kind() == StreamKind.QUEUE ? queue(book, stream, info) : copies(book, stream, info, patience);
+        return stream.kind() == StreamKind.QUEUE
+                ? readWorkQueue(ledger, stream, info)
+                : readReplicas(ledger, stream, info, timeout);
     }
 
-    private StreamCopies copies(LedgerIndex book, Header.Stream stream, StreamInfo info, Duration patience) {
+    private StreamCopies readReplicas(LedgerIndex ledger, Header.Stream stream, StreamInfo info, Duration timeout) {
         var missing = new TreeMap<String, String>();
-        for (Replica r : replicas(info)) {
-            missing.put(r.getName(), r.isCurrent() ? "current" : r.isOffline() ? "offline" : "not current");
+        for (Replica replica : followers(info)) {
+            missing.put(
+                    replica.getName(),
+                    replica.isCurrent() ? "current" : replica.isOffline() ? "offline" : "not current");
         }
-        String leader = leader(info.getClusterInfo());
+        String leader = leaderName(info.getClusterInfo());
         missing.put(leader, "leader");
         var read = new TreeMap<String, Readback>();
-        long end = System.nanoTime() + patience.toNanos();
-        int tries = TRIES * missing.size();
-        String last = "";
-        for (int i = 0; i < tries && !missing.isEmpty() && (i == 0 || System.nanoTime() < end); i++) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        int maxAttempts = MAX_ATTEMPTS * missing.size();
+        String lastFailure = "";
+        for (int i = 0; i < maxAttempts && !missing.isEmpty() && (i == 0 || System.nanoTime() < deadline); i++) {
             try {
-                ConsumerInfo consumer = account.manage().createConsumer(stream.name(), reader());
-                String server = leader(consumer.getClusterInfo());
+                ConsumerInfo consumer = account.manage().createConsumer(stream.name(), readerConsumer());
+                String server = leaderName(consumer.getClusterInfo());
                 if (missing.containsKey(server)) {
-                    var copy = new Readback(book, server);
-                    pull(stream.name(), consumer, copy);
-                    read.put(server, copy);
+                    var content = new Readback(ledger, server);
+                    pullAll(stream.name(), consumer, content);
+                    read.put(server, content);
                     missing.remove(server);
                 }
                 account.manage().deleteConsumer(stream.name(), consumer.getName());
             } catch (IOException | JetStreamApiException | IllegalStateException e) {
-                last = "; last attempt: " + e.getMessage();
+                lastFailure = "; last attempt: " + e.getMessage();
             }
         }
-        String why = last;
-        missing.replaceAll((server, state) -> "no consumer could read from this server (" + state + ")" + why);
-        Readback led = read.remove(leader);
-        return new StreamCopies(stream.name(), led, List.copyOf(read.values()), missing, floors(stream));
+        String reason = lastFailure;
+        missing.replaceAll((server, state) -> "no consumer could read from this server (" + state + ")" + reason);
+        Readback leaderContent = read.remove(leader);
+        return new StreamCopies(
+                stream.name(), leaderContent, List.copyOf(read.values()), missing, readAckFloors(stream));
     }
 
-    private static ConsumerConfiguration reader() {
+    private static ConsumerConfiguration readerConsumer() {
         return ConsumerConfiguration.builder()
                 .ackPolicy(AckPolicy.None)
                 .memStorage(true)
                 .numReplicas(1)
-                .inactiveThreshold(FORGOTTEN)
+                .inactiveThreshold(INACTIVE_THRESHOLD)
                 .build();
     }
 
-    private String leader(@Nullable ClusterInfo cluster) {
+    private String leaderName(@Nullable ClusterInfo cluster) {
         String name = cluster == null ? null : cluster.getLeader();
         return name == null || name.isEmpty()
                 ? account.connection().getServerInfo().getServerName()
                 : name;
     }
 
-    private static List<Replica> replicas(StreamInfo info) {
+    private static List<Replica> followers(StreamInfo info) {
         ClusterInfo cluster = info.getClusterInfo();
         return cluster == null || cluster.getReplicas() == null ? List.of() : cluster.getReplicas();
     }
 
     /** Receives all messages of a consumer; a fault if they stop before the end. */
-    private void pull(String stream, ConsumerInfo consumer, Readback copy) throws IOException, JetStreamApiException {
+    private void pullAll(String stream, ConsumerInfo consumer, Readback content)
+            throws IOException, JetStreamApiException {
         JetStreamSubscription messages = account.messages(stream, consumer.getName());
         try {
-            long left = consumer.getNumPending();
-            while (left > 0) {
-                Iterator<Message> batch = messages.iterate(BATCH, ANSWER);
+            long pending = consumer.getNumPending();
+            while (pending > 0) {
+                Iterator<Message> batch = messages.iterate(BATCH_SIZE, REQUEST_TIMEOUT);
                 if (!batch.hasNext()) {
-                    throw new IOException("no message arrived after sequence " + copy.last());
+                    throw new IOException("no message arrived after sequence " + content.lastSequence());
                 }
-                while (left > 0 && batch.hasNext()) {
-                    Message m = batch.next();
-                    left = m.metaData().pendingCount();
-                    copy.add(m.metaData().streamSequence(), m.getSubject(), JetStreams.text(m));
+                while (pending > 0 && batch.hasNext()) {
+                    Message message = batch.next();
+                    pending = message.metaData().pendingCount();
+                    content.add(message.metaData().streamSequence(), message.getSubject(), JetStreams.text(message));
                 }
             }
         } finally {
@@ -160,39 +166,41 @@ public record CopyReader(JetStreams account) implements AutoCloseable {
         }
     }
 
-    private StreamCopies queue(LedgerIndex book, Header.Stream stream, StreamInfo info) {
-        String leader = leader(info.getClusterInfo());
-        var copy = new Readback(book, leader);
+    private StreamCopies readWorkQueue(LedgerIndex ledger, Header.Stream stream, StreamInfo info) {
+        String leader = leaderName(info.getClusterInfo());
+        var content = new Readback(ledger, leader);
         var unread = new TreeMap<String, String>();
-        replicas(info).forEach(r -> unread.put(r.getName(), "a work queue can be read from its leader only"));
+        followers(info)
+                .forEach(replica -> unread.put(replica.getName(), "a work queue can be read from its leader only"));
         try {
             long sequence = 1;
-            JsonNode message = next(stream.name(), sequence);
+            JsonNode message = nextMessage(stream.name(), sequence);
             while (message != null) {
                 sequence = message.path("seq").asLong();
                 byte[] data = Base64.getDecoder().decode(message.path("data").asText(""));
-                copy.add(sequence, message.path("subject").asText(""), new String(data, StandardCharsets.UTF_8));
-                message = next(stream.name(), sequence + 1);
+                content.add(sequence, message.path("subject").asText(""), new String(data, StandardCharsets.UTF_8));
+                message = nextMessage(stream.name(), sequence + 1);
             }
         } catch (IOException e) {
             unread.put(leader, String.valueOf(e.getMessage()));
         }
-        Readback read = unread.containsKey(leader) ? null : copy;
-        return new StreamCopies(stream.name(), read, List.of(), unread, floors(stream));
+        Readback read = unread.containsKey(leader) ? null : content;
+        return new StreamCopies(stream.name(), read, List.of(), unread, readAckFloors(stream));
     }
 
     /** The first message from a sequence on; null if there is none. */
-    private @Nullable JsonNode next(String stream, long sequence) throws IOException {
+    private @Nullable JsonNode nextMessage(String stream, long sequence) throws IOException {
         String request = "{\"seq\":" + sequence + ",\"next_by_subj\":\">\"}";
-        for (int i = 0; i < TRIES; i++) {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
             try {
                 byte[] payload = request.getBytes(StandardCharsets.UTF_8);
-                Message reply = account.connection().request(account.api("STREAM.MSG.GET." + stream), payload, ANSWER);
-                JsonNode answer = JsonText.tree(reply == null ? "" : JetStreams.text(reply));
-                if (answer.has("message")) {
-                    return answer.path("message");
+                Message reply =
+                        account.connection().request(account.api("STREAM.MSG.GET." + stream), payload, REQUEST_TIMEOUT);
+                JsonNode response = JsonText.tree(reply == null ? "" : JetStreams.text(reply));
+                if (response.has("message")) {
+                    return response.path("message");
                 }
-                if (answer.path("error").path("code").asInt() == NO_MORE) {
+                if (response.path("error").path("code").asInt() == STATUS_NOT_FOUND) {
                     return null;
                 }
             } catch (InterruptedException e) {
@@ -204,7 +212,7 @@ public record CopyReader(JetStreams account) implements AutoCloseable {
         throw new IOException("the leader does not answer");
     }
 
-    private SortedMap<String, Long> floors(Header.Stream stream) {
+    private SortedMap<String, Long> readAckFloors(Header.Stream stream) {
         var floors = new TreeMap<String, Long>();
         String consumer = stream.consumer();
         if (consumer != null) {

@@ -24,16 +24,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The connections of a load: one for each site, and one for the consumers and for creating streams. */
-public record JnatsLoadTransport(Login login, String run, JetStreams account, List<Connection> connections)
+public record JnatsLoadTransport(Login credentials, String run, JetStreams account, List<Connection> connections)
         implements LoadTransport {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
-    private static final Duration REDELIVERY = Duration.ofSeconds(5);
+    private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration ACK_WAIT = Duration.ofSeconds(5);
 
     /** Connects with a login to the account of the streams. */
-    public static JnatsLoadTransport connect(Login login, String run) throws QueryFault {
-        Connection own = Connector.connect(login, o -> o.connectionName("stretchc load " + run + " consumers"));
+    public static JnatsLoadTransport connect(Login credentials, String run) throws QueryFault {
+        Connection connection =
+                Connector.connect(credentials, o -> o.connectionName("stretchc load " + run + " consumers"));
         return new JnatsLoadTransport(
-                login, run, new JetStreams(own, login.apiPrefix()), new ArrayList<>(List.of(own)));
+                credentials,
+                run,
+                new JetStreams(connection, credentials.apiPrefix()),
+                new ArrayList<>(List.of(connection)));
     }
 
     @Override
@@ -42,10 +46,10 @@ public record JnatsLoadTransport(Login login, String run, JetStreams account, Li
     }
 
     @Override
-    public Found ensure(StreamSetup setup) throws StretchcException {
-        StreamInfo info = account.stream(setup.name(), PATIENCE).orElse(null);
+    public TargetStream ensureStream(StreamSetup setup) throws StretchcException {
+        StreamInfo info = account.stream(setup.name(), SETUP_TIMEOUT).orElse(null);
         if (info == null) {
-            if (!setup.create()) {
+            if (!setup.createIfMissing()) {
                 throw new StretchcException(
                         StretchcException.Kind.UNREACHABLE,
                         "There is no stream " + Messages.of(setup.name()) + " in the account.");
@@ -53,25 +57,29 @@ public record JnatsLoadTransport(Login login, String run, JetStreams account, Li
             StreamConfiguration wanted = configuration(setup);
             info = account.retry(
                     "The stream " + Messages.of(setup.name()),
-                    PATIENCE,
+                    SETUP_TIMEOUT,
                     () -> account.manage().addStream(wanted));
         }
-        StreamConfiguration has = info.getConfiguration();
-        if (has.getSubjects() == null || has.getSubjects().isEmpty()) {
+        StreamConfiguration actual = info.getConfiguration();
+        if (actual.getSubjects() == null || actual.getSubjects().isEmpty()) {
             throw new StretchcException(
                     StretchcException.Kind.UNREACHABLE,
                     "The stream " + Messages.of(setup.name())
                             + " has no subjects, as a mirror, so a load cannot send to it.");
         }
-        StreamKind kind = has.getRetentionPolicy() != RetentionPolicy.Limits
+        StreamKind kind = actual.getRetentionPolicy() != RetentionPolicy.Limits
                 ? StreamKind.QUEUE
-                : has.getMaxMsgsPerSubject() > 0 ? StreamKind.LATEST : StreamKind.LOG;
-        boolean limited = has.getMaxMsgs() > 0
-                || has.getMaxBytes() > 0
-                || (has.getMaxAge() != null && !has.getMaxAge().isZero());
-        Duration window = has.getDuplicateWindow() == null ? Duration.ZERO : has.getDuplicateWindow();
-        return new Found(
-                kind, has.getReplicas(), limited, window, has.getSubjects().get(0));
+                : actual.getMaxMsgsPerSubject() > 0 ? StreamKind.LATEST : StreamKind.LOG;
+        boolean hasLimits = actual.getMaxMsgs() > 0
+                || actual.getMaxBytes() > 0
+                || (actual.getMaxAge() != null && !actual.getMaxAge().isZero());
+        Duration duplicateWindow = actual.getDuplicateWindow() == null ? Duration.ZERO : actual.getDuplicateWindow();
+        return new TargetStream(
+                kind,
+                actual.getReplicas(),
+                hasLimits,
+                duplicateWindow,
+                actual.getSubjects().get(0));
     }
 
     private static StreamConfiguration configuration(StreamSetup setup) {
@@ -97,27 +105,28 @@ public record JnatsLoadTransport(Login login, String run, JetStreams account, Li
     }
 
     @Override
-    public Line line(LoadSite site, Watcher watcher) throws QueryFault {
+    public Publisher openPublisher(LoadSite site, ConnectionListener listener) throws QueryFault {
         var urls = new ArrayList<>(site.servers());
-        login.urls().stream().filter(u -> !urls.contains(u)).forEach(urls::add);
-        var line = new JnatsLine(site, watcher);
+        credentials.urls().stream().filter(u -> !urls.contains(u)).forEach(urls::add);
+        var publisher = new JnatsPublisher(site, listener);
         Connection connection = Connector.connect(
-                login.at(urls), o -> line.options(o).connectionName("stretchc load " + run + " " + site.name()));
+                credentials.at(urls),
+                o -> publisher.configure(o).connectionName("stretchc load " + run + " " + site.name()));
         connections.add(connection);
-        line.over(connection);
-        return line;
+        publisher.attach(connection);
+        return publisher;
     }
 
     @Override
-    public Tap tap(String stream, String consumer) throws QueryFault {
+    public Subscription subscribe(String stream, String consumer) throws QueryFault {
         var durable = ConsumerConfiguration.builder()
                 .durable(consumer)
                 .ackPolicy(AckPolicy.Explicit)
-                .ackWait(REDELIVERY)
+                .ackWait(ACK_WAIT)
                 .build();
-        return account.retry("The consumer of " + Messages.of(stream), PATIENCE, () -> {
+        return account.retry("The consumer of " + Messages.of(stream), SETUP_TIMEOUT, () -> {
             account.manage().addOrUpdateConsumer(stream, durable);
-            return new JnatsTap(account, stream, consumer, account.messages(stream, consumer));
+            return new JnatsSubscription(account, stream, consumer, account.messages(stream, consumer));
         });
     }
 

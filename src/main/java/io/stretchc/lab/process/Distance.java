@@ -10,14 +10,14 @@ import java.time.Duration;
  *
  * @param delay the time that it takes
  * @param jitter by how much this time varies, up and down
- * @param loss the percentage of packets that never arrive
+ * @param lossPercent the percentage of packets that never arrive
  */
 public record Distance(
         @JsonProperty("delay_ms") Duration delay,
         @JsonProperty("jitter_ms") Duration jitter,
-        @JsonProperty("loss_percent") double loss) {
-    private static final Duration LONGEST = Duration.ofMillis(300);
-    private static final double MOST_LOSS = 10;
+        @JsonProperty("loss_percent") double lossPercent) {
+    private static final Duration MAX_DELAY = Duration.ofMillis(300);
+    private static final double MAX_LOSS_PERCENT = 10;
 
     /**
      * Checks a distance.
@@ -25,14 +25,15 @@ public record Distance(
      * @throws LabFault when no lab can have it
      */
     public static Distance of(Duration delay, Duration jitter, double loss) throws LocalServerException {
-        if (delay.compareTo(LONGEST) > 0 || !delay.equals(Duration.ofMillis(delay.toMillis()))) {
-            throw LocalServerException.invalid("--delay must be whole milliseconds, at most " + text(LONGEST) + ".");
+        if (delay.compareTo(MAX_DELAY) > 0 || !delay.equals(Duration.ofMillis(delay.toMillis()))) {
+            throw LocalServerException.invalid(
+                    "--delay must be whole milliseconds, at most " + formatMillis(MAX_DELAY) + ".");
         }
         if (jitter.compareTo(delay) > 0 || !jitter.equals(Duration.ofMillis(jitter.toMillis()))) {
             throw LocalServerException.invalid("--jitter must be whole milliseconds, at most as many as --delay.");
         }
-        if (!(loss >= 0 && loss <= MOST_LOSS)) {
-            throw LocalServerException.invalid("--loss must be from 0% to " + number(MOST_LOSS) + "%.");
+        if (!(loss >= 0 && loss <= MAX_LOSS_PERCENT)) {
+            throw LocalServerException.invalid("--loss must be from 0% to " + formatNumber(MAX_LOSS_PERCENT) + "%.");
         }
         return new Distance(delay, jitter, loss);
     }
@@ -43,26 +44,27 @@ public record Distance(
     }
 
     /** Returns the loss as a number without needless digits. */
-    String percent() {
-        return number(loss);
+    String lossText() {
+        return formatNumber(lossPercent);
     }
 
-    private static String number(double value) {
+    private static String formatNumber(double value) {
         return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
 
-    private static String text(Duration time) {
+    private static String formatMillis(Duration time) {
         return time.toMillis() + "ms";
     }
 
     /** Returns it in words. */
     public String text() {
-        return text(delay) + " each way, " + text(jitter) + " more or less; " + percent() + "% of the packets are lost";
+        return formatMillis(delay) + " each way, " + formatMillis(jitter) + " more or less; " + lossText()
+                + "% of the packets are lost";
     }
 
     /** Returns it as the options of {@code lab up}. */
     @Override
     public String toString() {
-        return "--delay " + text(delay) + " --jitter " + text(jitter) + " --loss " + percent() + "%";
+        return "--delay " + formatMillis(delay) + " --jitter " + formatMillis(jitter) + " --loss " + lossText() + "%";
     }
 }

@@ -38,12 +38,12 @@ import java.util.stream.Stream;
  * <p>Methods here wait for processes, never for the cluster: an observation shows what the cluster makes of a change.
  */
 public final class Lab implements Closeable {
-    private static final int MOST_LOG = 1 << 20;
+    private static final int MAX_LOG_BYTES = 1 << 20;
 
     private final LabHome home;
     private final Map<String, String> environment;
     private final Closeable lock;
-    private final Map<LocalServer, Boolean> stores = new LinkedHashMap<>();
+    private final Map<LocalServer, Boolean> hadStoreAtFirstStart = new LinkedHashMap<>();
     private LabState state;
 
     private Lab(LabHome home, Map<String, String> environment, Closeable lock, LabState state) {
@@ -67,50 +67,52 @@ public final class Lab implements Closeable {
      * @param environment variables for the servers
      * @throws LabFault when another lab has the name, or the machine refuses
      */
-    public static Opened make(LabHome home, LabPlan plan, Map<String, String> environment) throws LocalServerException {
-        Closeable lock = home.lock(plan.name());
-        boolean fresh = false;
+    public static Opened make(LabHome home, LabPlan spec, Map<String, String> environment) throws LocalServerException {
+        Closeable lock = home.lock(spec.name());
+        boolean created = false;
         String network = null;
         try {
-            Optional<LabState> before = home.find(plan.name());
-            fresh = before.isEmpty();
-            if (fresh && Processes.runsBelow(home.directory(plan.name()))) {
-                fresh = false; // the lab existed before, so it must not be deleted
+            Optional<LabState> existing = home.find(spec.name());
+            created = existing.isEmpty();
+            if (created && Processes.runsBelow(home.directory(spec.name()))) {
+                created = false; // the lab existed before, so it must not be deleted
                 throw LocalServerException.refused(
-                        "Servers of a former lab `" + plan.name() + "` still run, but its state is gone. End them with"
-                                + " `stretchc lab down --lab " + plan.name() + "`.");
+                        "Servers of a former lab `" + spec.name() + "` still run, but its state is gone. End them with"
+                                + " `stretchc lab down --lab " + spec.name() + "`.");
             }
-            Path directory = home.directory(plan.name());
-            LabPlan.Key key = plan.secrets().key();
-            network =
-                    before.isPresent() ? before.get().network() : plan.networks() ? freeNetwork(home, directory) : null;
-            LabPlan.Made made = plan.made(
+            Path directory = home.directory(spec.name());
+            LabPlan.Key key = spec.secrets().leafKey();
+            network = existing.isPresent()
+                    ? existing.get().network()
+                    : spec.useNamespaces() ? claimFreeNetwork(home, directory) : null;
+            LabPlan.Compiled compiled = spec.compile(
                     directory,
-                    before.map(LabState::password).orElse(plan.secrets().password()),
-                    before.map(LabState::leafKey).orElse(key.publicKey()),
+                    existing.map(LabState::password).orElse(spec.secrets().password()),
+                    existing.map(LabState::leafKey).orElse(key.publicKey()),
                     network);
-            if (before.isPresent()) {
-                same(before.get(), made.state(), plan);
+            if (existing.isPresent()) {
+                checkSameContent(existing.get(), compiled.state(), spec);
             }
-            LabState state = before.map(b -> made.state().withCuts(b.cuts())).orElse(made.state());
+            LabState state =
+                    existing.map(b -> compiled.state().withPartitions(b.cuts())).orElse(compiled.state());
             var lab = new Lab(home, environment, lock, state);
-            home.file(plan.name()).write(state);
-            lab.write(made.files());
-            if (before.isEmpty()) {
+            home.stateFile(spec.name()).write(state);
+            lab.writeConfigurations(compiled.files());
+            if (existing.isEmpty()) {
                 lab.writeLeafKeys(key);
             }
             if (network != null) {
                 lab.network().up(state.servers(), directory);
             }
-            return new Opened(lab, made.notes(), fresh);
+            return new Opened(lab, compiled.notes(), created);
         } catch (LocalServerException | RuntimeException e) {
-            if (fresh) {
+            if (created) {
                 if (network != null) {
-                    new Namespaces(network, plan.distance()).down();
+                    new Namespaces(network, spec.distance()).down();
                 }
-                home.delete(plan.name());
+                home.delete(spec.name());
             }
-            release(lock);
+            releaseLock(lock);
             throw e;
         }
     }
@@ -119,23 +121,25 @@ public final class Lab implements Closeable {
      * Changes the lab to another topology of its cluster: writes the new configurations, and adds new servers. It starts, reloads
      * and stops nothing. Servers that the topology no longer has stay in the lab while they run.
      */
-    public void change(LabPlan plan) throws LocalServerException {
-        LabPlan.Made made = plan.changed(home.directory(state.name()), state);
-        var servers = new ArrayList<>(made.state().servers());
-        write(made.files());
+    public void changeTopology(LabPlan spec) throws LocalServerException {
+        LabPlan.Compiled compiled = spec.compileChange(home.directory(state.name()), state);
+        var servers = new ArrayList<>(compiled.state().servers());
+        writeConfigurations(compiled.files());
         for (LocalServer old : running().keySet()) {
-            if (made.state().servers().stream().noneMatch(s -> s.configuration().equals(old.configuration()))) {
+            if (compiled.state().servers().stream()
+                    .noneMatch(s -> s.configuration().equals(old.configuration()))) {
                 servers.add(old);
-                write(made.files().stream() // a replacement that the topology declares as a server by now
-                        .map(f -> new ConfigFile(Layout.ofReplacement(f.path()), f.text()))
-                        .filter(f -> old.configuration().endsWith(f.path()))
-                        .toList());
+                writeConfigurations(
+                        compiled.files().stream() // a replacement that the topology declares as a server by now
+                                .map(f -> new ConfigFile(Layout.replacementFileOf(f.path()), f.text()))
+                                .filter(f -> old.configuration().endsWith(f.path()))
+                                .toList());
             }
         }
         if (state.network() != null) {
             network().up(servers, home.directory(state.name()));
         }
-        remember(made.state().withServers(servers).withCuts(state.cuts()));
+        saveState(compiled.state().withServers(servers).withPartitions(state.cuts()));
     }
 
     /**
@@ -143,7 +147,7 @@ public final class Lab implements Closeable {
      *
      * @param text the content of its file
      */
-    public void settle(String text, ResolvedTopology topology) throws LocalServerException {
+    public void recordRunningTopology(String text, ResolvedTopology topology) throws LocalServerException {
         Path copy = home.topology(state.name());
         try {
             Files.writeString(copy, text);
@@ -151,7 +155,7 @@ public final class Lab implements Closeable {
             throw LocalServerException.unreachable(copy + " cannot be written. Check the space on the disk.");
         }
         Map<LocalServer, ProcessHandle> running = running();
-        remember(state.withServers(state.servers().stream()
+        saveState(state.withServers(state.servers().stream()
                 .filter(s -> running.containsKey(s)
                         || topology.clusters().stream()
                                 .filter(c -> c.name().equals(s.cluster()))
@@ -160,10 +164,10 @@ public final class Lab implements Closeable {
                 .toList()));
     }
 
-    private static String freeNetwork(LabHome home, Path directory) throws LocalServerException {
-        Optional<Namespaces> former = Namespaces.of(directory);
-        if (former.isPresent()) {
-            former.get().down(); // left by a lab whose state is gone
+    private static String claimFreeNetwork(LabHome home, Path directory) throws LocalServerException {
+        Optional<Namespaces> abandoned = Namespaces.findOwnedBy(directory);
+        if (abandoned.isPresent()) {
+            abandoned.get().down(); // left by a lab whose state is gone
         }
         List<String> used = home.all().stream()
                 .map(LabState::network)
@@ -171,28 +175,28 @@ public final class Lab implements Closeable {
                 .toList();
         for (int i = 0; i < 256; i++) {
             String network = Namespaces.network(i);
-            if (!used.contains(network) && new Namespaces(network, null).take(directory)) {
+            if (!used.contains(network) && new Namespaces(network, null).tryClaim(directory)) {
                 return network;
             }
         }
         throw LocalServerException.refused("All 256 networks for labs are taken. End a lab with `stretchc lab down`.");
     }
 
-    private static void same(LabState before, LabState now, LabPlan plan) throws LocalServerException {
-        boolean sameServers = before.servers().equals(now.servers());
-        boolean sameDistance = Objects.equals(before.distance(), now.distance());
-        if (before.digest().equals(now.digest())
+    private static void checkSameContent(LabState existing, LabState wanted, LabPlan spec) throws LocalServerException {
+        boolean sameServers = existing.servers().equals(wanted.servers());
+        boolean sameDistance = Objects.equals(existing.distance(), wanted.distance());
+        if (existing.digest().equals(wanted.digest())
                 && sameServers
                 && sameDistance
-                && plan.networks() == (before.network() != null)) {
+                && spec.useNamespaces() == (existing.network() != null)) {
             return;
         }
-        throw LocalServerException.refused("A lab `" + before.name() + "` exists already, made from "
-                + before.topology() + ", and "
-                + (!before.digest().equals(now.digest())
+        throw LocalServerException.refused("A lab `" + existing.name() + "` exists already, made from "
+                + existing.topology() + ", and "
+                + (!existing.digest().equals(wanted.digest())
                         ? "its configurations differ"
                         : sameServers ? "its sites are another distance apart" : "its servers run other versions")
-                + ". End it with `stretchc lab down --lab " + before.name()
+                + ". End it with `stretchc lab down --lab " + existing.name()
                 + "`, or name this one differently with `--name`.");
     }
 
@@ -204,7 +208,7 @@ public final class Lab implements Closeable {
                     .orElseThrow(() -> LocalServerException.invalid("There is no lab `" + name + "` on this machine."));
             return new Lab(home, environment, lock, state);
         } catch (LocalServerException e) {
-            release(lock);
+            releaseLock(lock);
             throw e;
         }
     }
@@ -213,7 +217,7 @@ public final class Lab implements Closeable {
         return state;
     }
 
-    private void write(List<ConfigFile> files) throws LocalServerException {
+    private void writeConfigurations(List<ConfigFile> files) throws LocalServerException {
         Path configuration = home.directory(state.name()).resolve("configuration");
         try {
             for (ConfigFile file : files) {
@@ -236,7 +240,7 @@ public final class Lab implements Closeable {
                 .distinct()
                 .toList();
         for (Path cluster : clusters) {
-            Path file = cluster.resolve(LabTopology.LEAF_KEY);
+            Path file = cluster.resolve(LabTopology.LEAF_KEY_FILE);
             try {
                 if (!Files.exists(file)) {
                     Files.createFile(file, OwnerOnly.file());
@@ -261,12 +265,12 @@ public final class Lab implements Closeable {
      */
     public List<LocalServer> start(List<LocalServer> servers) throws LocalServerException {
         Map<LocalServer, ProcessHandle> running = running();
-        List<LocalServer> idle = servers.stream()
+        List<LocalServer> stopped = servers.stream()
                 .filter(s -> !running.containsKey(s))
                 .filter(s -> running.keySet().stream() // a replacement that the topology declares as a server by now
                         .noneMatch(r -> r.role() == Role.REPLACEMENT && r.name().equals(s.name())))
                 .toList();
-        for (LocalServer server : idle) {
+        for (LocalServer server : stopped) {
             for (LocalServer other : running.keySet()) {
                 if (other.name().equals(server.name()) && other.cluster().equals(server.cluster())) {
                     throw LocalServerException.refused(
@@ -278,35 +282,36 @@ public final class Lab implements Closeable {
                 }
             }
             if (server.namespace() == null) {
-                free(server, running.keySet());
+                checkPortsFree(server, running.keySet());
             }
         }
         Path directory = home.directory(state.name());
         var processes = new LinkedHashMap<LocalServer, Process>();
-        for (LocalServer server : idle) {
-            stores.putIfAbsent(server, Files.isDirectory(server.store()));
-            processes.put(server, Processes.start(server, directory, variables()));
+        for (LocalServer server : stopped) {
+            hadStoreAtFirstStart.putIfAbsent(server, Files.isDirectory(server.store()));
+            processes.put(server, Processes.start(server, directory, serverEnvironment()));
         }
         Processes.awaitTakenOver(processes);
-        return idle;
+        return stopped;
     }
 
     /** Returns whether a server had a store when {@link #start} first started it, and so ran before. */
-    public boolean ranBefore(LocalServer server) {
-        return stores.getOrDefault(server, false);
+    public boolean hasRunBefore(LocalServer server) {
+        return hadStoreAtFirstStart.getOrDefault(server, false);
     }
 
-    private Map<String, String> variables() {
+    private Map<String, String> serverEnvironment() {
         var variables = new LinkedHashMap<String, String>();
         for (String name : state.variables()) {
-            String own = environment.getOrDefault(name, "");
-            variables.put(name, own.isEmpty() ? state.password() : own);
+            String fromEnvironment = environment.getOrDefault(name, "");
+            variables.put(name, fromEnvironment.isEmpty() ? state.password() : fromEnvironment);
         }
-        variables.put(LabTopology.PASSWORD, state.password());
+        variables.put(LabTopology.PASSWORD_VARIABLE, state.password());
         return variables;
     }
 
-    private static void free(LocalServer server, Collection<LocalServer> running) throws LocalServerException {
+    private static void checkPortsFree(LocalServer server, Collection<LocalServer> running)
+            throws LocalServerException {
         for (LocalServer other : running) {
             if (!Collections.disjoint(other.ports(), server.ports())) {
                 throw LocalServerException.refused(
@@ -318,7 +323,7 @@ public final class Lab implements Closeable {
             }
         }
         for (int port : server.ports()) {
-            if (used(server.host(), port)) {
+            if (isPortInUse(server.host(), port)) {
                 throw LocalServerException.refused(
                         "Port " + port + " of `" + server.name() + "` is used by another program on this machine. End"
                                 + " that program, or make the lab with `--ports"
@@ -327,7 +332,7 @@ public final class Lab implements Closeable {
         }
     }
 
-    private static boolean used(String host, int port) {
+    private static boolean isPortInUse(String host, int port) {
         try (var socket = new ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
@@ -340,10 +345,11 @@ public final class Lab implements Closeable {
     /** The names of the clusters that run on this machine and to which the gateways of a lab lead. */
     public static List<String> connected(ResolvedTopology topology) {
         ClusterModel cluster = topology.backbone();
-        return Stream.ofNullable(LabTopology.gateway(cluster))
+        return Stream.ofNullable(LabTopology.localGateway(cluster))
                 .flatMap(g -> g.others(cluster.name()).stream())
                 .filter(o -> o.hosts().stream()
-                        .anyMatch(h -> used(Layout.LOOPBACK, Integer.parseInt(h.substring(h.lastIndexOf(':') + 1)))))
+                        .anyMatch(h ->
+                                isPortInUse(Layout.LOOPBACK, Integer.parseInt(h.substring(h.lastIndexOf(':') + 1)))))
                 .map(GatewaySpec.Remote::name)
                 .toList();
     }
@@ -354,9 +360,9 @@ public final class Lab implements Closeable {
      * @throws LabFault when one of them runs; nothing is deleted then
      */
     public void wipe(List<LocalServer> servers) throws LocalServerException {
-        atRest(servers);
+        checkStopped(servers);
         for (LocalServer server : servers) {
-            SmallDisk.free(server.store());
+            SmallDisk.unmount(server.store());
             LabHome.delete(server.store());
         }
     }
@@ -367,22 +373,22 @@ public final class Lab implements Closeable {
      * @throws LabFault when one of them runs, or this machine does not permit it
      */
     public void fill(List<LocalServer> servers, boolean room) throws LocalServerException {
-        atRest(servers);
+        checkStopped(servers);
         for (LocalServer server : servers) {
             if (room) {
-                SmallDisk.free(server.store());
+                SmallDisk.unmount(server.store());
             } else {
-                SmallDisk.fill(server.store());
+                SmallDisk.mount(server.store());
             }
         }
     }
 
     /** Returns whether this machine permits {@link #fill}. */
     public static boolean canFill() {
-        return SmallDisk.possible();
+        return SmallDisk.canMount();
     }
 
-    private static void atRest(List<LocalServer> servers) throws LocalServerException {
+    private static void checkStopped(List<LocalServer> servers) throws LocalServerException {
         for (LocalServer server : Processes.of(servers).keySet()) {
             throw LocalServerException.refused("Server `" + server.name()
                     + "` runs, and until it is stopped, its store and its release stay. Run `stretchc lab kill "
@@ -395,21 +401,22 @@ public final class Lab implements Closeable {
      *
      * @throws LabFault when the lab has no networks of its own, or a server is in both groups
      */
-    public void partition(List<LocalServer> one, List<LocalServer> other) throws LocalServerException {
+    public void partition(List<LocalServer> side, List<LocalServer> otherSide) throws LocalServerException {
         Namespaces network = network();
         var cuts = new LinkedHashSet<>(state.cuts());
-        for (LocalServer a : one) {
-            for (LocalServer b : other) {
-                if (a.equals(b)) {
-                    throw LocalServerException.invalid("Server `" + a.name() + "` cannot be on both sides of a cut.");
+        for (LocalServer server : side) {
+            for (LocalServer peer : otherSide) {
+                if (server.equals(peer)) {
+                    throw LocalServerException.invalid(
+                            "Server `" + server.name() + "` cannot be on both sides of a cut.");
                 }
-                cuts.add(List.of(a.label(), b.label()));
+                cuts.add(List.of(server.label(), peer.label()));
             }
         }
-        remember(state.withCuts(new ArrayList<>(cuts)));
-        for (LocalServer a : one) {
-            for (LocalServer b : other) {
-                network.cut(a.host(), b.host());
+        saveState(state.withPartitions(new ArrayList<>(cuts)));
+        for (LocalServer server : side) {
+            for (LocalServer peer : otherSide) {
+                network.cut(server.host(), peer.host());
             }
         }
     }
@@ -421,7 +428,7 @@ public final class Lab implements Closeable {
             network.heal(server.host());
         }
         int cuts = state.cuts().size();
-        remember(state.withCuts(List.of()));
+        saveState(state.withPartitions(List.of()));
         return cuts;
     }
 
@@ -442,22 +449,22 @@ public final class Lab implements Closeable {
      * @throws LabFault when it runs
      */
     public LocalServer change(LocalServer server, ServerVersion version, Path binary) throws LocalServerException {
-        atRest(List.of(server));
-        remember(state.withServers(state.servers().stream()
-                .map(s -> s.equals(server) || reserveBeside(s, server) ? s.on(version, binary) : s)
+        checkStopped(List.of(server));
+        saveState(state.withServers(state.servers().stream()
+                .map(s -> s.equals(server) || isStandbyInSameSite(s, server) ? s.on(version, binary) : s)
                 .toList()));
         return server.on(version, binary);
     }
 
-    private static boolean reserveBeside(LocalServer reserve, LocalServer server) {
+    private static boolean isStandbyInSameSite(LocalServer reserve, LocalServer server) {
         return reserve.role() != Role.SERVER
                 && reserve.cluster().equals(server.cluster())
                 && Objects.equals(reserve.site(), server.site());
     }
 
-    private void remember(LabState other) throws LocalServerException {
-        home.file(other.name()).write(other);
-        state = other;
+    private void saveState(LabState newState) throws LocalServerException {
+        home.stateFile(newState.name()).write(newState);
+        state = newState;
     }
 
     /**
@@ -468,7 +475,7 @@ public final class Lab implements Closeable {
     public int down() throws LocalServerException {
         int killed = Processes.kill(state.servers()).size();
         for (LocalServer server : state.servers()) {
-            SmallDisk.free(server.store());
+            SmallDisk.unmount(server.store());
         }
         if (state.network() != null) {
             network().down();
@@ -480,7 +487,7 @@ public final class Lab implements Closeable {
     /** Returns the last lines of a server's log. */
     public static List<String> log(LocalServer server, int lines) {
         try (var file = new RandomAccessFile(server.log().toFile(), "r")) {
-            long from = Math.max(0, file.length() - MOST_LOG);
+            long from = Math.max(0, file.length() - MAX_LOG_BYTES);
             file.seek(from);
             var bytes = new byte[(int) (file.length() - from)];
             file.readFully(bytes);
@@ -496,7 +503,7 @@ public final class Lab implements Closeable {
         return state.servers().stream().filter(s -> s.role() == Role.SERVER).toList();
     }
 
-    private static void release(Closeable lock) {
+    private static void releaseLock(Closeable lock) {
         try {
             lock.close();
         } catch (IOException e) {
@@ -506,6 +513,6 @@ public final class Lab implements Closeable {
 
     @Override
     public void close() {
-        release(lock);
+        releaseLock(lock);
     }
 }

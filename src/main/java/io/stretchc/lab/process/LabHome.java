@@ -37,7 +37,7 @@ public record LabHome(Path labs) {
         return labs.resolve(name.text());
     }
 
-    StateFile file(LabName name) {
+    StateFile stateFile(LabName name) {
         return new StateFile(directory(name).resolve("lab.json"));
     }
 
@@ -48,22 +48,22 @@ public record LabHome(Path labs) {
 
     /** Returns the lab of this name, if there is one. */
     public Optional<LabState> find(LabName name) throws LocalServerException {
-        return file(name).read();
+        return stateFile(name).read();
     }
 
     /** Returns all labs whose state can be read, by name. A damaged lab does not hide the others. */
     public List<LabState> all() throws LocalServerException {
-        return read(new ArrayList<>());
+        return readAll(new ArrayList<>());
     }
 
     /** Returns the problems of labs whose state cannot be read or is missing, one sentence each. */
     public List<String> broken() throws LocalServerException {
         var problems = new ArrayList<String>();
-        read(problems);
+        readAll(problems);
         return problems;
     }
 
-    private List<LabState> read(List<String> problems) throws LocalServerException {
+    private List<LabState> readAll(List<String> problems) throws LocalServerException {
         var all = new ArrayList<LabState>();
         for (LabName name : names()) {
             try {
@@ -86,7 +86,7 @@ public record LabHome(Path labs) {
      */
     public int clear(LabName name) throws LocalServerException {
         int ended = Processes.killBelow(directory(name));
-        Optional<Namespaces> network = Namespaces.of(directory(name));
+        Optional<Namespaces> network = Namespaces.findOwnedBy(directory(name));
         if (network.isPresent()) {
             network.get().down();
         }

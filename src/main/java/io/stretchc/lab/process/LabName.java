@@ -5,19 +5,19 @@ import java.util.regex.Pattern;
 
 /** The name of a lab on this machine, which is also the name of its directory. */
 public record LabName(String text) implements Comparable<LabName> {
-    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9_.-]{0,63}");
-    private static final Pattern OTHER = Pattern.compile("[^A-Za-z0-9_.-]");
-    private static final int LONGEST = 64;
+    private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9_.-]{0,63}");
+    private static final Pattern INVALID_CHARACTER = Pattern.compile("[^A-Za-z0-9_.-]");
+    private static final int MAX_LENGTH = 64;
 
     /** Reads a name; empty when the text is not a valid name. */
     public static Optional<LabName> parse(String text) {
-        return FORM.matcher(text).matches() ? Optional.of(new LabName(text)) : Optional.empty();
+        return VALID_NAME.matcher(text).matches() ? Optional.of(new LabName(text)) : Optional.empty();
     }
 
     /** Returns the default name of a cluster's lab. */
     public static LabName ofCluster(String cluster) {
-        String name = OTHER.matcher(cluster).replaceAll("_");
-        String bounded = name.substring(0, Math.min(LONGEST, name.length()));
+        String name = INVALID_CHARACTER.matcher(cluster).replaceAll("_");
+        String bounded = name.substring(0, Math.min(MAX_LENGTH, name.length()));
         return new LabName(bounded.startsWith(".") ? "_" + bounded.substring(1) : bounded.isEmpty() ? "_" : bounded);
     }
 

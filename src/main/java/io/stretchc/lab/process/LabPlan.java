@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of a lab.
  *
- * @param file the path of the topology, which is remembered
+ * @param topologyFile the path of the topology, which is remembered
  * @param firstPort the first port to use; null for the ports of the topology
- * @param networks whether every server gets a network namespace
+ * @param useNamespaces whether every server gets a network namespace
  * @param distance between its sites; null if all servers are in one place
  * @param binaries the nats-server of each server
  * @param compiler generates the configurations
@@ -33,24 +33,24 @@ import org.jspecify.annotations.Nullable;
  */
 public record LabPlan(
         LabName name,
-        Path file,
+        Path topologyFile,
         ResolvedTopology topology,
         @Nullable Integer firstPort,
-        boolean networks,
+        boolean useNamespaces,
         @Nullable Distance distance,
         Function<ServerModel, ServerBinary> binaries,
         Function<ResolvedTopology, List<ConfigFile>> compiler,
         Secrets secrets) {
     /** The first port when the topology's ports cannot be used. */
-    static final int USUAL_FIRST_PORT = 14_000;
+    static final int FALLBACK_FIRST_PORT = 14_000;
 
     /**
      * The secrets of a new lab.
      *
      * @param password letters, then letters and digits, so that nats-server reads it as text
-     * @param key for leaf nodes
+     * @param leafKey for leaf nodes
      */
-    public record Secrets(String password, Key key) {
+    public record Secrets(String password, Key leafKey) {
         /** Hides the password. */
         @Override
         public String toString() {
@@ -72,21 +72,23 @@ public record LabPlan(
      *
      * @param notes how it differs from the topology, one sentence each
      */
-    record Made(LabState state, List<ConfigFile> files, List<String> notes) {}
+    record Compiled(LabState state, List<ConfigFile> files, List<String> notes) {}
 
     /** Computes the lab for a directory, with its earlier secrets or new ones. */
-    Made made(Path directory, String password, String leafKey, @Nullable String network) throws LocalServerException {
-        var notes = new ArrayList<>(LabTopology.leftOut(topology, network != null));
-        return made(directory, password, leafKey, network, layout(network, notes), notes);
+    Compiled compile(Path directory, String password, String leafKey, @Nullable String network)
+            throws LocalServerException {
+        var notes = new ArrayList<>(LabTopology.describeOmissions(topology, network != null));
+        return compile(directory, password, leafKey, network, chooseLayout(network, notes), notes);
     }
 
     /** Computes what a lab becomes that changes to this topology: servers that it has keep their places and secrets. */
-    Made changed(Path directory, LabState before) throws LocalServerException {
-        Layout layout = Layout.changed(before, topology.clusters());
-        return made(directory, before.password(), before.leafKey(), before.network(), layout, new ArrayList<>());
+    Compiled compileChange(Path directory, LabState existing) throws LocalServerException {
+        Layout layout = Layout.afterChange(existing, topology.clusters());
+        return compile(
+                directory, existing.password(), existing.leafKey(), existing.network(), layout, new ArrayList<>());
     }
 
-    private Made made(
+    private Compiled compile(
             Path directory,
             String password,
             String leafKey,
@@ -94,11 +96,11 @@ public record LabPlan(
             Layout layout,
             List<String> notes)
             throws LocalServerException {
-        ResolvedTopology moved = LabTopology.of(topology, layout, directory.resolve("stores"), leafKey);
-        List<ConfigFile> files = compiler.apply(moved);
+        ResolvedTopology labTopology = LabTopology.of(topology, layout, directory.resolve("stores"), leafKey);
+        List<ConfigFile> files = compiler.apply(labTopology);
         var servers = new ArrayList<LocalServer>();
         var clusters = new ArrayList<LabState.Cluster>();
-        for (ClusterModel cluster : moved.clusters()) {
+        for (ClusterModel cluster : labTopology.clusters()) {
             Access access = topology.clusters().get(clusters.size()).access();
             clusters.add(new LabState.Cluster(
                     cluster.name(),
@@ -106,60 +108,70 @@ public record LabPlan(
                     cluster.access().system().orElseThrow(),
                     cluster.access().served()));
             for (ServerModel server : cluster.all().toList()) {
-                servers.add(server(cluster, server, directory, network != null));
+                servers.add(toLocalServer(cluster, server, directory, network != null));
             }
         }
         String digest = digest(files);
-        List<String> variables = variables(moved);
+        List<String> variables = referencedVariables(labTopology);
         var state = new LabState(
-                name, file, digest, password, leafKey, variables, network, distance, clusters, servers, List.of());
-        return new Made(state, files, notes);
+                name,
+                topologyFile,
+                digest,
+                password,
+                leafKey,
+                variables,
+                network,
+                distance,
+                clusters,
+                servers,
+                List.of());
+        return new Compiled(state, files, notes);
     }
 
-    private Layout layout(@Nullable String network, List<String> notes) throws LocalServerException {
+    private Layout chooseLayout(@Nullable String network, List<String> notes) throws LocalServerException {
         List<ClusterModel> clusters = topology.clusters();
         if (network != null) {
-            return Layout.networks(network, clusters);
+            return Layout.withNamespaces(network, clusters);
         }
         if (firstPort != null) {
-            return Layout.from(firstPort, clusters);
+            return Layout.withPortsFrom(firstPort, clusters);
         }
-        if (Layout.local(clusters)) {
-            return Layout.declared(clusters);
+        if (Layout.isAllLoopback(clusters)) {
+            return Layout.withDeclaredPorts(clusters);
         }
         try {
-            Layout declared = Layout.declared(clusters);
+            Layout declared = Layout.withDeclaredPorts(clusters);
             notes.add("All servers listen on 127.0.0.1, with the ports of the topology.");
             return declared;
         } catch (LocalServerException e) {
-            notes.add("All servers listen on 127.0.0.1, with ports from " + USUAL_FIRST_PORT
+            notes.add("All servers listen on 127.0.0.1, with ports from " + FALLBACK_FIRST_PORT
                     + " up: the topology's own ports would clash on one machine.");
-            return Layout.from(USUAL_FIRST_PORT, clusters);
+            return Layout.withPortsFrom(FALLBACK_FIRST_PORT, clusters);
         }
     }
 
-    private LocalServer server(ClusterModel cluster, ServerModel s, Path directory, boolean own)
+    private LocalServer toLocalServer(ClusterModel cluster, ServerModel server, Path directory, boolean hasNamespace)
             throws LocalServerException {
-        ServerBinary binary = binaries.apply(s);
-        String id = s.role().directory() + "-" + s.name().text();
+        ServerBinary binary = binaries.apply(server);
+        String id = server.role().directory() + "-" + server.name().text();
         try {
             return new LocalServer(
-                    s.name(),
-                    s.role(),
+                    server.name(),
+                    server.role(),
                     cluster.name(),
-                    s.site(),
+                    server.site(),
                     binary.version(),
                     binary.executable().toRealPath(),
                     directory
                             .resolve("configuration")
                             .resolve(cluster.directory())
-                            .resolve(s.file()),
-                    Path.of(s.storeDir()),
+                            .resolve(server.file()),
+                    Path.of(server.storeDir()),
                     directory.resolve("logs").resolve(cluster.name() + "-" + id + ".log"),
-                    s.host(),
-                    s.ports().client(),
-                    List.copyOf(s.ports().byPurpose().values()),
-                    own ? Namespaces.name(s.host()) : null);
+                    server.host(),
+                    server.ports().client(),
+                    List.copyOf(server.ports().byPurpose().values()),
+                    hasNamespace ? Namespaces.namespaceOf(server.host()) : null);
         } catch (IOException e) {
             throw LocalServerException.unreachable("The binary " + binary.executable() + " is gone.");
         }
@@ -171,19 +183,19 @@ public record LabPlan(
         return Sha256.hex(sha);
     }
 
-    private static List<String> variables(ResolvedTopology topology) {
+    private static List<String> referencedVariables(ResolvedTopology topology) {
         var names = new TreeSet<String>();
-        topology.clusters().forEach(c -> c.all().forEach(s -> collect(s.extra(), names)));
+        topology.clusters().forEach(c -> c.all().forEach(s -> collectVariables(s.extra(), names)));
         return List.copyOf(names);
     }
 
-    private static void collect(Setting setting, java.util.Set<String> names) {
-        if (setting instanceof Setting.Variable v) {
-            names.add(v.name());
-        } else if (setting instanceof Setting.Many m) {
-            m.items().forEach(i -> collect(i, names));
-        } else if (setting instanceof Setting.Block b) {
-            b.entries().forEach(e -> collect(e.value(), names));
+    private static void collectVariables(Setting setting, java.util.Set<String> names) {
+        if (setting instanceof Setting.Variable variable) {
+            names.add(variable.name());
+        } else if (setting instanceof Setting.Many list) {
+            list.items().forEach(i -> collectVariables(i, names));
+        } else if (setting instanceof Setting.Block block) {
+            block.entries().forEach(e -> collectVariables(e.value(), names));
         }
     }
 }

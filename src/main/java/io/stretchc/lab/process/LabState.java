@@ -55,15 +55,15 @@ public record LabState(
      * Returns the words before a command that make it a client in every site: it reaches each server from beside it. None are
      * needed without a distance.
      */
-    public List<String> amongClients() {
+    public List<String> clientCommandPrefix() {
         return network == null || distance == null
                 ? List.of()
-                : List.of("ip", "netns", "exec", Namespaces.clients(network));
+                : List.of("ip", "netns", "exec", Namespaces.clientNamespace(network));
     }
 
     /** Returns the text of a configuration with the password in place of its variable. */
     public String filled(String configuration) {
-        return configuration.replace("$" + LabTopology.PASSWORD, "\"" + password + "\"");
+        return configuration.replace("$" + LabTopology.PASSWORD_VARIABLE, "\"" + password + "\"");
     }
 
     /** Returns the backbone cluster, which the topology describes. */
@@ -72,15 +72,25 @@ public record LabState(
     }
 
     /** Returns the same lab with other cuts. */
-    LabState withCuts(List<List<String>> others) {
+    LabState withPartitions(List<List<String>> newPartitions) {
         return new LabState(
-                name, topology, digest, password, leafKey, variables, network, distance, clusters, servers, others);
+                name,
+                topology,
+                digest,
+                password,
+                leafKey,
+                variables,
+                network,
+                distance,
+                clusters,
+                servers,
+                newPartitions);
     }
 
     /** Returns the same lab with servers that run other releases. */
-    LabState withServers(List<LocalServer> others) {
+    LabState withServers(List<LocalServer> newServers) {
         return new LabState(
-                name, topology, digest, password, leafKey, variables, network, distance, clusters, others, cuts);
+                name, topology, digest, password, leafKey, variables, network, distance, clusters, newServers, cuts);
     }
 
     /** Hides the password. */

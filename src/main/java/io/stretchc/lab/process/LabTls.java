@@ -17,26 +17,26 @@ import java.util.function.Function;
  * The TLS that a lab keeps: that of routes, if the certificates are on this machine and valid for the lab's addresses.
  */
 final class LabTls {
-    private static final int LIMIT = 1024 * 1024;
+    private static final int MAX_CERTIFICATE_BYTES = 1024 * 1024;
 
     private LabTls() {}
 
     /** Returns the TLS that a lab keeps for servers with these addresses. */
-    static Tls of(Tls tls, List<ServerModel> servers, Function<ServerModel, String> address) {
+    static Tls retained(Tls tls, List<ServerModel> servers, Function<ServerModel, String> address) {
         TlsBlock routes = tls.of("cluster");
-        boolean kept =
-                routes != null && servers.stream().allMatch(s -> valid(s.named(routes.certFile()), address.apply(s)));
+        boolean kept = routes != null
+                && servers.stream().allMatch(s -> isValidFor(s.named(routes.certFile()), address.apply(s)));
         return kept ? new Tls(Map.of("cluster", routes)) : Tls.NONE;
     }
 
-    private static boolean valid(String file, String address) {
+    private static boolean isValidFor(String file, String address) {
         try {
             Path path = InputFile.path(file);
             if (!path.isAbsolute()) {
                 return false; // relative to where the real server runs
             }
             var certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(InputFile.read(path, LIMIT)));
+                    .generateCertificate(new ByteArrayInputStream(InputFile.read(path, MAX_CERTIFICATE_BYTES)));
             var names = certificate.getSubjectAlternativeNames();
             return names != null && names.stream().anyMatch(n -> address.equals(n.get(1)));
         } catch (InputFile.Unreadable | CertificateException e) {

@@ -46,23 +46,23 @@ import org.jspecify.annotations.Nullable;
  */
 record LabTopology(Layout layout, Path stores, String leafKey) {
     /** The environment variable with the password of the lab's users. */
-    static final String PASSWORD = "STRETCHC_LAB_PASSWORD";
+    static final String PASSWORD_VARIABLE = "STRETCHC_LAB_PASSWORD";
 
     /** The file with the key of the leaf nodes, beside a leaf cluster's accounts. */
-    static final String LEAF_KEY = "leaf-key.conf";
+    static final String LEAF_KEY_FILE = "leaf-key.conf";
 
-    private static final String USER = "stretchc-lab";
-    private static final List<String> LEFT_OUT = List.of("""
+    private static final String USER_PREFIX = "stretchc-lab";
+    private static final List<String> OMITTED_SETTINGS = List.of("""
             include log_file logfile pid_file pidfile ports_file_dir syslog remote_syslog prof_port http http_port https
             https_port monitor_port client_advertise""".split("\\s+"));
 
     /** Extra settings that need something that the lab does not have, and the reason. */
-    private static final Map<String, String> ELSEWHERE = new TreeMap<>(Map.of(
+    private static final Map<String, String> UNSUPPORTED_SETTINGS = new TreeMap<>(Map.of(
             "mqtt", "MQTT is left out: all servers run on one machine, and would listen on the same port.",
             "authorization", "`authorization` is left out: the lab has logins of its own."));
 
     /** The lab's user may do everything, whatever the default permissions of an account say. */
-    private static final Permissions ALL =
+    private static final Permissions ALL_PERMISSIONS =
             new Permissions(new AllowDeny(List.of(">"), List.of()), new AllowDeny(List.of(">"), List.of()), false);
 
     /**
@@ -72,23 +72,24 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
      * @param leafKey public nkey of leaf nodes
      */
     static ResolvedTopology of(ResolvedTopology topology, Layout layout, Path stores, String leafKey) {
-        return new LabTopology(layout, stores, leafKey).of(topology);
+        return new LabTopology(layout, stores, leafKey).adaptTopology(topology);
     }
 
     /**
      * Returns what a lab leaves out of a topology, one sentence each.
      *
-     * @param networks whether each of its servers has a network of its own
+     * @param useNamespaces whether each of its servers has a network of its own
      */
-    static List<String> leftOut(ResolvedTopology topology, boolean networks) {
+    static List<String> describeOmissions(ResolvedTopology topology, boolean useNamespaces) {
         var notes = new ArrayList<String>();
         List<ClusterModel> clusters = topology.clusters();
-        if (clusters.stream().anyMatch(c -> !c.tls().equals(LabTls.of(c.tls(), c.servers(), s -> Layout.LOOPBACK)))) {
+        if (clusters.stream()
+                .anyMatch(c -> !c.tls().equals(LabTls.retained(c.tls(), c.servers(), s -> Layout.LOOPBACK)))) {
             notes.add("TLS is left out, except for routes whose certificates are here and valid for 127.0.0.1.");
         }
-        if (clusters.stream().anyMatch(c -> c.gateway() != null && (networks || gateway(c) == null))) {
+        if (clusters.stream().anyMatch(c -> c.gateway() != null && (useNamespaces || localGateway(c) == null))) {
             notes.add("Gateways are left out: "
-                    + (networks
+                    + (useNamespaces
                             ? "they do not lead out of `--netns`."
                             : "only those without"
                                     + " TLS to addresses of this machine, as to another lab, are part of a lab."));
@@ -97,7 +98,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
             notes.add("The operator and its resolver are left out: the accounts with streams log in with a password.");
         }
         List<ServerModel> servers = clusters.stream().flatMap(ClusterModel::all).toList();
-        ELSEWHERE.forEach((name, reason) -> {
+        UNSUPPORTED_SETTINGS.forEach((name, reason) -> {
             if (servers.stream().anyMatch(s -> s.extra().get(name) != null)) {
                 notes.add(reason);
             }
@@ -107,26 +108,28 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
         }
         if (clusters.stream().anyMatch(c -> !c.access().hubs().isEmpty())
                 || servers.stream()
-                        .anyMatch(
-                                s -> !without(s.extra(), "leafnodes", "remotes").equals(s.extra()))) {
+                        .anyMatch(s -> !withoutSetting(s.extra(), "leafnodes", "remotes")
+                                .equals(s.extra()))) {
             notes.add("Leaf connections to other clusters are left out: those are not part of the lab.");
         }
         return notes;
     }
 
-    private static Setting.Block extra(Setting.Block extra) {
+    private static Setting.Block retainedSettings(Setting.Block extra) {
         var kept = new Setting.Block(extra.entries().stream()
-                .filter(n -> !LEFT_OUT.contains(n.name().toLowerCase(Locale.ROOT)))
-                .filter(n -> !ELSEWHERE.containsKey(n.name().toLowerCase(Locale.ROOT)))
+                .filter(n -> !OMITTED_SETTINGS.contains(n.name().toLowerCase(Locale.ROOT)))
+                .filter(n -> !UNSUPPORTED_SETTINGS.containsKey(n.name().toLowerCase(Locale.ROOT)))
                 .toList());
-        Setting.Block known = without(without(kept, "cluster", "authorization"), "gateway", "authorization");
-        Setting.Block open = without(without(known, "cluster", "port"), "leafnodes", "remotes");
+        Setting.Block withoutAuthorization =
+                withoutSetting(withoutSetting(kept, "cluster", "authorization"), "gateway", "authorization");
+        Setting.Block withoutRemotes =
+                withoutSetting(withoutSetting(withoutAuthorization, "cluster", "port"), "leafnodes", "remotes");
         return Stream.of("cluster", "gateway", "leafnodes", "mqtt", "websocket")
-                .reduce(open, (settings, block) -> without(settings, block, "host"), (a, b) -> b);
+                .reduce(withoutRemotes, (settings, block) -> withoutSetting(settings, block, "host"), (a, b) -> b);
     }
 
     /** The settings without one of those in a block. */
-    private static Setting.Block without(Setting.Block settings, String block, String name) {
+    private static Setting.Block withoutSetting(Setting.Block settings, String block, String name) {
         return new Setting.Block(settings.entries().stream()
                 .map(n -> n.name().equalsIgnoreCase(block) && n.value() instanceof Setting.Block inner
                         ? new Setting.Named(
@@ -142,7 +145,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
     static String userPrefix(Access access) {
         var names = new TreeSet<String>();
         access.accounts().forEach(a -> a.users().forEach(u -> names.add(u.user() == null ? "" : u.user())));
-        return Stream.iterate(USER, prefix -> prefix + "_")
+        return Stream.iterate(USER_PREFIX, prefix -> prefix + "_")
                 .filter(prefix -> names.stream().noneMatch(n -> n.startsWith(prefix)))
                 .findFirst()
                 .orElseThrow();
@@ -153,73 +156,80 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
         return prefix + "-" + account;
     }
 
-    private ResolvedTopology of(ResolvedTopology topology) {
+    private ResolvedTopology adaptTopology(ResolvedTopology topology) {
         var addresses = new LinkedHashMap<HostPort, HostPort>();
-        topology.clusters().forEach(c -> c.all().forEach(s -> map(addresses, c, s)));
+        topology.clusters().forEach(c -> c.all().forEach(s -> mapAddresses(addresses, c, s)));
         List<ClusterModel> leafs = topology.leafClusters().stream()
-                .map(leaf -> cluster(leaf, topology, addresses, false))
+                .map(leaf -> adaptCluster(leaf, topology, addresses, false))
                 .toList();
-        boolean keyed = topology.leafClusters().stream()
+        boolean needsLeafUser = topology.leafClusters().stream()
                 .flatMap(c -> c.remotes().stream())
-                .anyMatch(LabTopology::keyed);
+                .anyMatch(LabTopology::authenticatesWithKey);
         return new ResolvedTopology(
-                topology.source(), cluster(topology.backbone(), topology, addresses, keyed), leafs, topology.doubts());
+                topology.source(),
+                adaptCluster(topology.backbone(), topology, addresses, needsLeafUser),
+                leafs,
+                topology.doubts());
     }
 
-    private void map(Map<HostPort, HostPort> addresses, ClusterModel cluster, ServerModel server) {
-        Layout.Place place = layout.of(cluster, server);
-        var moved = place.ports().byPurpose();
+    private void mapAddresses(Map<HostPort, HostPort> addresses, ClusterModel cluster, ServerModel server) {
+        Layout.Endpoint endpoint = layout.of(cluster, server);
+        var labPorts = endpoint.ports().byPurpose();
         // servers come first; a replacement has the address of the server that it replaces
         server.ports()
                 .byPurpose()
                 .forEach((purpose, port) -> addresses.putIfAbsent(
                         new HostPort(server.host(), port),
-                        new HostPort(place.host(), Objects.requireNonNull(moved.get(purpose)))));
+                        new HostPort(endpoint.host(), Objects.requireNonNull(labPorts.get(purpose)))));
     }
 
-    private ClusterModel cluster(
-            ClusterModel c, ResolvedTopology topology, Map<HostPort, HostPort> addresses, boolean keyed) {
-        List<ServerModel> servers = c.servers().stream().map(s -> server(c, s)).toList();
-        List<ServerModel> reserves =
-                c.reserves().stream().map(s -> server(c, s)).toList();
-        boolean known = c.routes().stream().allMatch(addresses::containsKey);
-        List<HostPort> routes = known
-                ? c.routes().stream()
+    private ClusterModel adaptCluster(
+            ClusterModel cluster, ResolvedTopology topology, Map<HostPort, HostPort> addresses, boolean needsLeafUser) {
+        List<ServerModel> servers =
+                cluster.servers().stream().map(s -> adaptServer(cluster, s)).toList();
+        List<ServerModel> standbys =
+                cluster.reserves().stream().map(s -> adaptServer(cluster, s)).toList();
+        boolean allRoutesMapped = cluster.routes().stream().allMatch(addresses::containsKey);
+        List<HostPort> routes = allRoutesMapped
+                ? cluster.routes().stream()
                         .map(r -> Objects.requireNonNull(addresses.get(r)))
                         .toList()
                 : servers.stream().map(ServerModel::route).toList();
-        List<ClusterModel.LeafRemote> remotes = c.remotes().stream()
+        List<ClusterModel.LeafRemote> remotes = cluster.remotes().stream()
                 .map(r -> new ClusterModel.LeafRemote(
                         r.account(),
                         r.addresses().stream()
                                 .map(a -> addresses.getOrDefault(a, a))
                                 .toList(),
-                        keyed(r) ? LEAF_KEY : null,
+                        authenticatesWithKey(r) ? LEAF_KEY_FILE : null,
                         null,
                         false))
                 .toList();
         return new ClusterModel(
-                c.name(),
-                c.domain(),
-                c.version(),
-                c.uniqueTag(),
-                c.directory(),
+                cluster.name(),
+                cluster.domain(),
+                cluster.version(),
+                cluster.uniqueTag(),
+                cluster.directory(),
                 servers,
-                reserves,
+                standbys,
                 routes,
-                access(c, c.equals(topology.backbone()) ? topology.source().streams() : List.of(), keyed),
-                c.leafAccount(),
-                servers.stream().allMatch(s -> s.host().equals(Layout.LOOPBACK)) ? gateway(c) : null,
-                LabTls.of(c.tls(), servers, ServerModel::host),
+                adaptAccess(
+                        cluster,
+                        cluster.equals(topology.backbone()) ? topology.source().streams() : List.of(),
+                        needsLeafUser),
+                cluster.leafAccount(),
+                servers.stream().allMatch(s -> s.host().equals(Layout.LOOPBACK)) ? localGateway(cluster) : null,
+                LabTls.retained(cluster.tls(), servers, ServerModel::host),
                 remotes,
-                c.path());
+                cluster.path());
     }
 
     /** Returns the gateways that lead to this machine only, and need no certificates. */
-    static @Nullable GatewaySpec gateway(ClusterModel c) {
-        GatewaySpec gateway = c.gateway();
+    static @Nullable GatewaySpec localGateway(ClusterModel cluster) {
+        GatewaySpec gateway = cluster.gateway();
         return gateway != null
-                        && c.tls().of("gateway") == null
+                        && cluster.tls().of("gateway") == null
                         && gateway.clusters().stream()
                                 .allMatch(o -> o.tls() == null
                                         && o.hosts().stream()
@@ -228,44 +238,46 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 : null;
     }
 
-    private static boolean keyed(ClusterModel.LeafRemote remote) {
+    private static boolean authenticatesWithKey(ClusterModel.LeafRemote remote) {
         return remote.nkeyFile() != null || remote.credsFile() != null;
     }
 
-    private ServerModel server(ClusterModel cluster, ServerModel s) {
-        Layout.Place place = layout.of(cluster, s);
+    private ServerModel adaptServer(ClusterModel cluster, ServerModel server) {
+        Layout.Endpoint endpoint = layout.of(cluster, server);
         return new ServerModel(
-                s.name(),
-                s.role(),
-                s.site(),
-                s.home(),
-                place.host(),
-                place.host(),
+                server.name(),
+                server.role(),
+                server.site(),
+                server.home(),
+                endpoint.host(),
+                endpoint.host(),
                 false,
-                place.ports(),
+                endpoint.ports(),
                 Objects.requireNonNullElseGet(
-                                place.store(),
+                                endpoint.store(),
                                 () -> stores.resolve(cluster.directory())
-                                        .resolve(s.role().directory())
-                                        .resolve(s.name().text()))
+                                        .resolve(server.role().directory())
+                                        .resolve(server.name().text()))
                         .toString(),
-                new Monitoring(null, s.monitoring().basePath()),
-                s.limits(),
-                s.votes(),
-                s.syncInterval(),
-                s.tags(),
-                extra(s.extra()),
-                s.path(),
-                s.doubtful());
+                new Monitoring(null, server.monitoring().basePath()),
+                server.limits(),
+                server.votes(),
+                server.syncInterval(),
+                server.tags(),
+                retainedSettings(server.extra()),
+                server.path(),
+                server.doubtful());
     }
 
-    private Access access(ClusterModel cluster, List<StreamSpec> streams, boolean keyed) {
-        String user = userPrefix(cluster.access());
+    private Access adaptAccess(ClusterModel cluster, List<StreamSpec> streams, boolean needsLeafUser) {
+        String prefix = userPrefix(cluster.access());
         var accounts = new ArrayList<AccountSpec>();
         for (AccountSpec a : cluster.access().accounts()) {
             var users = new ArrayList<UserSpec>();
-            a.users().stream().filter(u -> u.user() != null || u.nkey() != null).forEach(u -> users.add(own(u)));
-            users.add(labUser(user, a.name()));
+            a.users().stream()
+                    .filter(u -> u.user() != null || u.nkey() != null)
+                    .forEach(u -> users.add(withLabPassword(u)));
+            users.add(labUser(prefix, a.name()));
             accounts.add(a.with(users, a.global() ? Setting.Block.EMPTY : a.extra()));
         }
         Stream.concat(
@@ -274,26 +286,26 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 .distinct()
                 .filter(n -> accounts.stream().noneMatch(a -> a.name().equals(n)))
                 .toList()
-                .forEach(n -> accounts.add(new AccountSpec(n, false, List.of(labUser(user, n)))));
+                .forEach(n -> accounts.add(new AccountSpec(n, false, List.of(labUser(prefix, n)))));
         if (accounts.stream().noneMatch(AccountSpec::system)) {
             boolean taken = accounts.stream().anyMatch(a -> a.name().text().equals("SYS"));
             var system = new AccountName(taken ? "SYS_LAB" : "SYS");
-            accounts.add(new AccountSpec(system, true, List.of(labUser(user, system))));
+            accounts.add(new AccountSpec(system, true, List.of(labUser(prefix, system))));
         }
-        if (keyed) {
-            admitLeafs(accounts, cluster.leafAccount());
+        if (needsLeafUser) {
+            addLeafUser(accounts, cluster.leafAccount());
         }
         return new Access(accounts, List.of(), null, cluster.access().noAuthUser());
     }
 
     /** Lets leaf nodes join the account that the topology names, otherwise the first one. */
-    private void admitLeafs(List<AccountSpec> accounts, @Nullable AccountName leafAccount) {
+    private void addLeafUser(List<AccountSpec> accounts, @Nullable AccountName leafAccount) {
         for (int i = 0; i < accounts.size(); i++) {
-            AccountSpec a = accounts.get(i);
-            if (leafAccount == null ? !a.system() : a.name().equals(leafAccount)) {
-                var users = new ArrayList<>(a.users());
+            AccountSpec account = accounts.get(i);
+            if (leafAccount == null ? !account.system() : account.name().equals(leafAccount)) {
+                var users = new ArrayList<>(account.users());
                 users.add(new UserSpec(null, null, leafKey, null, null, Setting.Block.EMPTY));
-                accounts.set(i, a.with(users, a.extra()));
+                accounts.set(i, account.with(users, account.extra()));
                 return;
             }
         }
@@ -303,16 +315,21 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
      * Creates the lab's user of an account. The account is part of the name, since no two accounts of a nats-server
      * can have users of the same name.
      */
-    private static UserSpec labUser(String user, AccountName account) {
+    private static UserSpec labUser(String prefix, AccountName account) {
         return new UserSpec(
-                userIn(user, account.text()), new Password.Environment(PASSWORD), null, ALL, null, Setting.Block.EMPTY);
+                userIn(prefix, account.text()),
+                new Password.Environment(PASSWORD_VARIABLE),
+                null,
+                ALL_PERMISSIONS,
+                null,
+                Setting.Block.EMPTY);
     }
 
-    private static UserSpec own(UserSpec u) {
+    private static UserSpec withLabPassword(UserSpec user) {
         @Nullable
-        Password password = u.user() == null || u.password() instanceof Password.Bcrypt
-                ? u.password()
-                : new Password.Environment(PASSWORD);
-        return new UserSpec(u.user(), password, u.nkey(), u.permissions(), u.context(), u.extra());
+        Password password = user.user() == null || user.password() instanceof Password.Bcrypt
+                ? user.password()
+                : new Password.Environment(PASSWORD_VARIABLE);
+        return new UserSpec(user.user(), password, user.nkey(), user.permissions(), user.context(), user.extra());
     }
 }

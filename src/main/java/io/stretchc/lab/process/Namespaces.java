@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A cut is a blackhole route on both sides: packets vanish, as in a real partition, and no connection is closed.
  *
- * <p>In a lab with a distance each site has a bridge of its own, and a {@link Cable} leads from each to each other one.
+ * <p>In a lab with a distance each site has a bridge of its own, and a {@link WanLink} leads from each to each other one.
  * Commands are beside the site of the first server. One more namespace is for clients: it is connected to every site,
  * and reaches each server directly.
  */
 final class Namespaces {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final int SHORT = 7;
-    private static final String BRIDGE = "stc";
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
+    private static final int HASH_LENGTH = 7;
+    private static final String BRIDGE_PREFIX = "stc";
 
     private final String network;
     private final String bridge;
@@ -43,7 +43,7 @@ final class Namespaces {
      */
     Namespaces(String network, @Nullable Distance distance) {
         this.network = network;
-        this.bridge = BRIDGE + network.split("\\.", -1)[2];
+        this.bridge = BRIDGE_PREFIX + network.split("\\.", -1)[2];
         this.distance = distance;
     }
 
@@ -53,127 +53,130 @@ final class Namespaces {
     }
 
     /** Takes the network for the lab of this directory. Returns whether it was free: only one of several labs gets it. */
-    boolean take(Path directory) throws LocalServerException {
-        if (exists(bridge)) {
+    boolean tryClaim(Path directory) throws LocalServerException {
+        if (hasLink(bridge)) {
             return false;
         }
         try {
-            must("ip link add %s type bridge", bridge);
+            runOrFail("ip link add %s type bridge", bridge);
         } catch (LocalServerException e) {
-            if (exists(bridge)) {
+            if (hasLink(bridge)) {
                 return false;
             }
             throw e;
         }
-        must("ip link set %s alias %s", bridge, mark(directory));
-        must("ip addr add %s254/24 dev %s", network, bridge);
-        must("ip link set %s up", bridge);
+        runOrFail("ip link set %s alias %s", bridge, ownerAlias(directory));
+        runOrFail("ip addr add %s254/24 dev %s", network, bridge);
+        runOrFail("ip link set %s up", bridge);
         return true;
     }
 
     /** Returns the network that the lab of a directory made, also when its state is lost. */
-    static Optional<Namespaces> of(Path directory) throws LocalServerException {
-        String mark = "alias " + mark(directory);
+    static Optional<Namespaces> findOwnedBy(Path directory) throws LocalServerException {
+        String alias = "alias " + ownerAlias(directory);
         return run("ip -o link")
                 .out()
                 .lines()
-                .filter(l -> l.contains(mark))
-                .map(l -> Integer.parseInt(link(l).substring(BRIDGE.length())))
+                .filter(l -> l.contains(alias))
+                .map(l -> Integer.parseInt(parseLinkName(l).substring(BRIDGE_PREFIX.length())))
                 .map(number -> new Namespaces(network(number), null))
                 .findFirst();
     }
 
-    private static String mark(Path directory) {
+    private static String ownerAlias(Path directory) {
         return "stretchc-" + Sha256.hex(directory.toString());
     }
 
     /** Returns the name of the namespace of the server at an address. */
-    static String name(String host) {
+    static String namespaceOf(String host) {
         return "stretchc-" + host.replace('.', '-');
     }
 
     /** Returns the name of the namespace for clients in a lab with a distance. */
-    static String clients(String network) {
-        return name(network) + "clients";
+    static String clientNamespace(String network) {
+        return namespaceOf(network) + "clients";
     }
 
     /** Creates the missing parts of the network, for the lab of this directory. */
     void up(List<LocalServer> servers, Path directory) throws LocalServerException {
-        take(directory); // unless the lab has it already
-        var places = new TreeSet<String>();
-        servers.forEach(s -> places.add(s.place()));
+        tryClaim(directory); // unless the lab has it already
+        var sites = new TreeSet<String>();
+        servers.forEach(s -> sites.add(s.place()));
         if (distance != null) {
-            connect(places, distance);
-            if (!exists(bridge + "o")) {
-                must("ip link add %s type veth peer name %s", bridge + "o", bridge + "p");
+            connectSites(sites, distance);
+            if (!hasLink(bridge + "o")) {
+                runOrFail("ip link add %s type veth peer name %s", bridge + "o", bridge + "p");
                 plug(bridge + "o", bridge, false);
-                plug(bridge + "p", bridge(servers.get(0).place()), false);
+                plug(bridge + "p", siteBridge(servers.get(0).place()), false);
             }
         }
-        List<String> present = names();
+        List<String> existingNamespaces = listNamespaces();
         for (LocalServer server : servers) {
-            String namespace = name(server.host());
-            if (!present.contains(namespace)) {
-                add(namespace, server);
+            String namespace = namespaceOf(server.host());
+            if (!existingNamespaces.contains(namespace)) {
+                addServerNamespace(namespace, server);
             }
         }
         if (distance != null) {
-            admitClients(servers, places, present);
+            addClientNamespace(servers, sites, existingNamespaces);
         }
     }
 
     /** Gives each site a bridge, and each two sites a cable. */
-    private void connect(SortedSet<String> places, Distance far) throws LocalServerException {
-        for (String place : places) {
-            if (!exists(bridge(place))) {
-                must("ip link add %s type bridge", bridge(place));
-                must("ip link set %s up", bridge(place));
+    private void connectSites(SortedSet<String> sites, Distance profile) throws LocalServerException {
+        for (String site : sites) {
+            if (!hasLink(siteBridge(site))) {
+                runOrFail("ip link add %s type bridge", siteBridge(site));
+                runOrFail("ip link set %s up", siteBridge(site));
             }
-            for (String other : places.headSet(place)) {
-                new Cable(bridge + "w" + hash(other + "\n" + place)).lay(bridge(other), bridge(place), far);
+            for (String other : sites.headSet(site)) {
+                new WanLink(bridge + "w" + shortHash(other + "\n" + site))
+                        .create(siteBridge(other), siteBridge(site), profile);
             }
         }
     }
 
-    private void add(String namespace, LocalServer server) throws LocalServerException {
-        String outside = bridge + "v" + server.host().substring(network.length());
-        must("ip netns add %s", namespace);
-        must("ip link add %s type veth peer name eth0 netns %s", outside, namespace);
-        plug(outside, distance == null ? bridge : bridge(server.place()), false);
-        must("ip -n %s addr add %s/24 dev eth0", namespace, server.host());
-        must("ip -n %s link set lo up", namespace);
-        must("ip -n %s link set eth0 up", namespace);
+    private void addServerNamespace(String namespace, LocalServer server) throws LocalServerException {
+        String hostLink = bridge + "v" + server.host().substring(network.length());
+        runOrFail("ip netns add %s", namespace);
+        runOrFail("ip link add %s type veth peer name eth0 netns %s", hostLink, namespace);
+        plug(hostLink, distance == null ? bridge : siteBridge(server.place()), false);
+        runOrFail("ip -n %s addr add %s/24 dev eth0", namespace, server.host());
+        runOrFail("ip -n %s link set lo up", namespace);
+        runOrFail("ip -n %s link set eth0 up", namespace);
     }
 
-    private void admitClients(List<LocalServer> servers, SortedSet<String> places, List<String> present)
+    private void addClientNamespace(List<LocalServer> servers, SortedSet<String> sites, List<String> existingNamespaces)
             throws LocalServerException {
-        String namespace = clients(network);
-        String own = network + "253";
-        if (!present.contains(namespace)) {
-            must("ip netns add %s", namespace);
-            must("ip -n %s link set lo up", namespace);
+        String namespace = clientNamespace(network);
+        String clientAddress = network + "253";
+        if (!existingNamespaces.contains(namespace)) {
+            runOrFail("ip netns add %s", namespace);
+            runOrFail("ip -n %s link set lo up", namespace);
         }
-        for (String place : places) {
-            String outside = bridge + "c" + hash(place);
-            if (!exists(outside)) {
-                must("ip link add %s type veth peer name %s netns %s", outside, hash(place), namespace);
-                plug(outside, bridge(place), true);
-                must("ip -n %s addr add %s/32 dev %s", namespace, own, hash(place));
-                must("ip -n %s link set %s up", namespace, hash(place));
+        for (String site : sites) {
+            String hostLink = bridge + "c" + shortHash(site);
+            if (!hasLink(hostLink)) {
+                runOrFail("ip link add %s type veth peer name %s netns %s", hostLink, shortHash(site), namespace);
+                plug(hostLink, siteBridge(site), true);
+                runOrFail("ip -n %s addr add %s/32 dev %s", namespace, clientAddress, shortHash(site));
+                runOrFail("ip -n %s link set %s up", namespace, shortHash(site));
             }
         }
         for (LocalServer server : servers) {
-            must("ip -n %s route replace %s/32 dev %s src %s", namespace, server.host(), hash(server.place()), own);
+            runOrFail(
+                    "ip -n %s route replace %s/32 dev %s src %s",
+                    namespace, server.host(), shortHash(server.place()), clientAddress);
         }
     }
 
-    private String bridge(String place) {
-        return bridge + "s" + hash(place);
+    private String siteBridge(String site) {
+        return bridge + "s" + shortHash(site);
     }
 
     /** A short name: that of a network interface has at most 15 characters. */
-    private static String hash(String text) {
-        return Sha256.hex(text).substring(0, SHORT);
+    private static String shortHash(String text) {
+        return Sha256.hex(text).substring(0, HASH_LENGTH);
     }
 
     /**
@@ -182,36 +185,36 @@ final class Namespaces {
      * @param alone whether it reaches only interfaces that are not alone: packets from one site do not go on to a third
      */
     static void plug(String link, String bridge, boolean alone) throws LocalServerException {
-        must("ip link set %s master %s", link, bridge);
+        runOrFail("ip link set %s master %s", link, bridge);
         if (alone) {
-            must("ip link set %s type bridge_slave isolated on", link);
+            runOrFail("ip link set %s type bridge_slave isolated on", link);
         }
-        must("ip link set %s up", link);
+        runOrFail("ip link set %s up", link);
     }
 
     /** Cuts the traffic between two addresses, in both directions. */
     void cut(String one, String other) throws LocalServerException {
-        must("ip -n %s route replace blackhole %s/32", name(one), other);
-        must("ip -n %s route replace blackhole %s/32", name(other), one);
+        runOrFail("ip -n %s route replace blackhole %s/32", namespaceOf(one), other);
+        runOrFail("ip -n %s route replace blackhole %s/32", namespaceOf(other), one);
     }
 
     /** Removes all cuts at an address. */
     void heal(String host) throws LocalServerException {
-        run("ip -n %s route flush type blackhole", name(host));
+        run("ip -n %s route flush type blackhole", namespaceOf(host));
     }
 
     /** Removes the network and ends every process in it. Parts that are gone already are not an error. */
     void down() throws LocalServerException {
-        Cable.cut(bridge + "w");
+        WanLink.killVdeProcesses(bridge + "w");
         // a namespace removes its links later, and their names stay taken until then
-        Pattern mine = Pattern.compile(bridge + "\\D.*");
+        Pattern ownLinks = Pattern.compile(bridge + "\\D.*");
         for (String line : run("ip -o link").out().lines().toList()) {
-            if (mine.matcher(link(line)).matches()) {
-                run("ip link del %s", link(line));
+            if (ownLinks.matcher(parseLinkName(line)).matches()) {
+                run("ip link del %s", parseLinkName(line));
             }
         }
-        for (String namespace : names()) {
-            if (namespace.startsWith(name(network))) {
+        for (String namespace : listNamespaces()) {
+            if (namespace.startsWith(namespaceOf(network))) {
                 run("ip netns pids %s", namespace)
                         .out()
                         .lines()
@@ -225,20 +228,20 @@ final class Namespaces {
     }
 
     /** The name in a line of {@code ip -o link}, such as {@code 7: stc0v1@if2: <BROADCAST>}. */
-    private static String link(String line) {
+    private static String parseLinkName(String line) {
         return line.split(": ", 3)[1].split("@", 2)[0];
     }
 
-    private static List<String> names() throws LocalServerException {
+    private static List<String> listNamespaces() throws LocalServerException {
         return run("ip netns list").out().lines().map(l -> l.split(" ", -1)[0]).toList();
     }
 
-    static boolean exists(String link) throws LocalServerException {
+    static boolean hasLink(String link) throws LocalServerException {
         return run("ip link show %s", link).ok();
     }
 
     @FormatMethod
-    static void must(String command, Object... values) throws LocalServerException {
+    static void runOrFail(String command, Object... values) throws LocalServerException {
         ProcessResult result = run(command, values);
         if (!result.ok()) {
             throw LocalServerException.refused(
@@ -252,6 +255,6 @@ final class Namespaces {
     /** Runs a command with a value in each place {@code %s} of its words. */
     static ProcessResult run(String command, Object... values) {
         return ProcessRunner.run(
-                PATIENCE, command.replace(' ', '\n').formatted(values).split("\n", -1));
+                COMMAND_TIMEOUT, command.replace(' ', '\n').formatted(values).split("\n", -1));
     }
 }

@@ -15,13 +15,13 @@ import java.time.Duration;
  */
 final class SmallDisk {
     private static final int FREE_KB = 300;
-    private static final Duration LIMIT = Duration.ofMinutes(10);
-    private static final String DEVICE = "stretchc-full";
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(10);
+    private static final String DEVICE_NAME = "stretchc-full";
 
-    private static final String TRY = "mount -t tmpfs \"$3\" \"$1\" && umount \"$1\"";
+    private static final String PROBE_SCRIPT = "mount -t tmpfs \"$3\" \"$1\" && umount \"$1\"";
 
     /** The store is copied over, and the disk then made as small as its content permits. */
-    private static final String FILL = """
+    private static final String MOUNT_SCRIPT = """
         set -e
         mkdir -p "$1"; rm -rf "$1.kept"; cp -a "$1" "$1.kept"
         mount -t tmpfs "$3" "$1"
@@ -29,7 +29,7 @@ final class SmallDisk {
         mount -o "remount,size=$(($(df --output=used -k "$1" | tail -1) + $2))k" "$1"
         """;
 
-    private static final String FREE = """
+    private static final String UNMOUNT_SCRIPT = """
         set -e
         rm -rf "$1.kept"; cp -a "$1" "$1.kept"
         umount "$1"
@@ -39,14 +39,14 @@ final class SmallDisk {
     private SmallDisk() {}
 
     /** Returns whether this machine lets this process mount a disk. */
-    static boolean possible() {
+    static boolean canMount() {
         try {
-            Path somewhere = Files.createTempDirectory("stretchc");
+            Path mountPoint = Files.createTempDirectory("stretchc");
             try {
-                run(TRY, somewhere);
+                run(PROBE_SCRIPT, mountPoint);
                 return true;
             } finally {
-                Files.delete(somewhere);
+                Files.delete(mountPoint);
             }
         } catch (LocalServerException | IOException e) {
             return false;
@@ -54,30 +54,30 @@ final class SmallDisk {
     }
 
     /** Moves a store to a small disk, unless it is on one. The server must not run. */
-    static void fill(Path store) throws LocalServerException {
-        if (!holds(store)) {
-            run(FILL, store);
+    static void mount(Path store) throws LocalServerException {
+        if (!isMounted(store)) {
+            run(MOUNT_SCRIPT, store);
         }
     }
 
     /** Moves a store back to the disk of the lab, if it is on a small one. The server must not run. */
-    static void free(Path store) throws LocalServerException {
-        if (holds(store)) {
-            run(FREE, store);
+    static void unmount(Path store) throws LocalServerException {
+        if (isMounted(store)) {
+            run(UNMOUNT_SCRIPT, store);
         }
     }
 
-    private static boolean holds(Path store) {
+    private static boolean isMounted(Path store) {
         try {
-            return Files.getFileStore(store).name().equals(DEVICE);
+            return Files.getFileStore(store).name().equals(DEVICE_NAME);
         } catch (IOException e) {
             return false; // there is no store
         }
     }
 
     private static void run(String script, Path store) throws LocalServerException {
-        ProcessResult result =
-                ProcessRunner.run(LIMIT, "sh", "-c", script, "sh", store.toString(), Integer.toString(FREE_KB), DEVICE);
+        ProcessResult result = ProcessRunner.run(
+                SCRIPT_TIMEOUT, "sh", "-c", script, "sh", store.toString(), Integer.toString(FREE_KB), DEVICE_NAME);
         if (!result.ok()) {
             throw LocalServerException.unreachable("The store " + store + " cannot be moved to another disk ("
                     + result.reason() + "). Mounting a disk needs Linux and the right to mount, which root has.");

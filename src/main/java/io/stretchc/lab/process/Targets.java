@@ -29,7 +29,7 @@ public record Targets(LabState state) {
 
     /** Returns the reserve of a role and name. */
     public LocalServer reserve(Role role, String name) throws LocalServerException {
-        List<LocalServer> all = all(s -> s.role() == role);
+        List<LocalServer> all = filter(s -> s.role() == role);
         List<ServerName> names = all.stream().map(LocalServer::name).toList();
         return all.stream()
                 .filter(s -> s.name().text().equals(name))
@@ -39,8 +39,8 @@ public record Targets(LabState state) {
                         role.title(), name, all.isEmpty() ? "declares none" : "has " + Messages.all(names))));
     }
 
-    private List<LocalServer> all(Predicate<LocalServer> which) {
-        return state.servers().stream().filter(which).toList();
+    private List<LocalServer> filter(Predicate<LocalServer> predicate) {
+        return state.servers().stream().filter(predicate).toList();
     }
 
     private List<LocalServer> named(List<String> names, boolean reserves) throws LocalServerException {
@@ -53,12 +53,12 @@ public record Targets(LabState state) {
             throw LocalServerException.invalid("No server or site was given.");
         }
         for (String name : all) {
-            List<LocalServer> byName = all(s -> s.name().text().equals(name));
+            List<LocalServer> byName = filter(s -> s.name().text().equals(name));
             List<LocalServer> bySite =
-                    all(s -> s.site() != null && s.site().text().equals(name));
-            List<LocalServer> byCluster = all(s -> s.cluster().equals(name));
+                    filter(s -> s.site() != null && s.site().text().equals(name));
+            List<LocalServer> byCluster = filter(s -> s.cluster().equals(name));
             if (byName.isEmpty() && bySite.isEmpty() && byCluster.isEmpty()) {
-                throw unknown(name);
+                throw unknownName(name);
             }
             if (!byName.isEmpty() && !bySite.isEmpty()) {
                 throw LocalServerException.invalid(
@@ -73,7 +73,7 @@ public record Targets(LabState state) {
         return new ArrayList<>(found);
     }
 
-    private LocalServerException unknown(String name) {
+    private LocalServerException unknownName(String name) {
         var known = new TreeSet<String>();
         state.servers().forEach(s -> known.addAll(List.of(s.place(), s.name().text())));
         return LocalServerException.invalid(

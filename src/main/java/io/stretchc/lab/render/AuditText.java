@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders an audit for people: the verdict, a table of the streams, then each finding. */
 public final class AuditText {
-    private static final int SHOWN = 8;
+    private static final int MAX_LISTED = 8;
 
     private final TextLines text = new TextLines();
 
@@ -39,43 +39,48 @@ public final class AuditText {
     }
 
     private String render(AuditReport report, Screen screen) {
-        if (report.nothingHere()) {
+        if (report.isLoadAbsent()) {
             text.line("""
                     No message of the load `%s` is in any of its streams: perhaps this is another cluster or account.
                     """, report.header().run());
         }
         text.line("%s", verdict(report));
-        if (!report.complete()) {
-            String within = report.torn() ? ", within its last line" : "";
+        if (!report.ledgerComplete()) {
+            String within = report.ledgerTorn() ? ", within its last line" : "";
             text.line("The ledger is cut off%s: messages sent after its last line are not in the figures.", within);
         }
         Columns table = screen.table();
         table.add("stream|sent|acked|read|lost|twice|recovered|unknown|refusals|no ack for".split("\\|", -1));
-        for (StreamAudit s : report.streams()) {
-            StreamAudit.Counts c = s.counts();
+        for (StreamAudit stream : report.streams()) {
+            StreamAudit.Counts counts = stream.counts();
             var cells = new ArrayList<String>();
-            cells.add(Messages.plain(s.stream().name()));
-            cells.add(Long.toString(c.messages()));
-            cells.add(Long.toString(c.acked()));
-            long twice = s.duplicated().messages();
-            LongStream.of(c.ok() + c.overwritten(), s.lostMessages(), twice, c.recovered())
-                    .forEach(n -> cells.add(s.leader() == null ? "?" : Long.toString(n)));
-            cells.add(Long.toString(c.unknown() + c.untold()));
-            cells.add(Long.toString(c.refusals()));
-            cells.add(String.format(Locale.ROOT, "%.2f s", s.silence().nanos() / 1e9));
+            cells.add(Messages.plain(stream.stream().name()));
+            cells.add(Long.toString(counts.messages()));
+            cells.add(Long.toString(counts.acked()));
+            long twice = stream.duplicated().messages();
+            LongStream.of(counts.ok() + counts.overwritten(), stream.lostMessages(), twice, counts.recovered())
+                    .forEach(n -> cells.add(stream.leader() == null ? "?" : Long.toString(n)));
+            cells.add(Long.toString(counts.unknown() + counts.undetermined()));
+            cells.add(Long.toString(counts.refusals()));
+            cells.add(
+                    String.format(Locale.ROOT, "%.2f s", stream.longestAckGap().nanos() / 1e9));
             table.add(cells.toArray(String[]::new));
         }
         text.add("\n" + table.text(""));
-        for (StreamAudit s : report.streams()) {
-            String findings = findings(s);
+        for (StreamAudit stream : report.streams()) {
+            String findings = findings(stream);
             text.add(
                     findings.isEmpty()
                             ? ""
-                            : "\n" + Messages.plain(s.stream().name()) + " (" + read(s) + ")\n" + findings);
+                            : "\n" + Messages.plain(stream.stream().name()) + " (" + describeReplicas(stream) + ")\n"
+                                    + findings);
         }
-        var away = report.moves().stream().filter(m -> !m.home()).limit(SHOWN).toList();
-        text.add(away.isEmpty() ? "" : "\n");
-        away.forEach(m -> text.line(
+        var remoteConnections = report.connections().stream()
+                .filter(m -> !m.inOwnSite())
+                .limit(MAX_LISTED)
+                .toList();
+        text.add(remoteConnections.isEmpty() ? "" : "\n");
+        remoteConnections.forEach(m -> text.line(
                 "At %s the writers of `%s` connected to `%s` in another site",
                 Messages.seconds(m.at()), m.site(), m.server()));
         return text.toString();
@@ -84,21 +89,23 @@ public final class AuditText {
     private static String verdict(AuditReport report) {
         return switch (report.verdict()) {
             case KEPT ->
-                report.untold() > 0
-                        ? "0 acknowledged messages are known to be lost; the fate of " + report.untold()
+                report.undeterminedMessages() > 0
+                        ? "0 acknowledged messages are known to be lost; the fate of " + report.undeterminedMessages()
                                 + " is unknown."
                         : "0 acknowledged messages are lost; every promise was kept.";
             case OPEN -> "0 acknowledged messages are known to be lost, but not every stream could be read.";
             case BROKEN ->
-                report.lost() == 0
-                        ? "0 acknowledged messages are lost, but a promise was broken: " + broken(report) + "."
+                report.lostMessages() == 0
+                        ? "0 acknowledged messages are lost, but a promise was broken: " + describeViolations(report)
+                                + "."
                         : Messages.text(
-                                "%s acknowledged [message is|messages are] lost; a promise was broken.", report.lost());
+                                "%s acknowledged [message is|messages are] lost; a promise was broken.",
+                                report.lostMessages());
         };
     }
 
     /** The broken promises other than losses. */
-    private static String broken(AuditReport report) {
+    private static String describeViolations(AuditReport report) {
         long twice = sum(report, s -> s.duplicated().messages());
         long diverged = sum(report, s -> s.divergences().size());
         long floors = sum(
@@ -120,19 +127,19 @@ public final class AuditText {
     private String findings(StreamAudit s) {
         found.clear();
         StreamAudit.Counts c = s.counts();
-        s.lost().forEach((loss, lost) -> some("lost, " + JsonResult.word(loss), lost));
+        s.lost().forEach((loss, lost) -> addIntervals("lost, " + JsonResult.word(loss), lost));
         when(s.lostMessages() > 0, """
                 RPO: %s messages, %s (from the sending of the first lost message to the ack of the last)
-                """, s.lostMessages(), Messages.seconds(s.rpo()));
-        s.held().forEach((server, n) -> when(n > 0, "`%s` still has %s of the lost messages", server, n));
-        some("stored twice", s.duplicated());
-        some("unexpected, not in the ledger", s.unexpected());
+                """, s.lostMessages(), Messages.seconds(s.rpoNanos()));
+        s.lostButHeld().forEach((server, n) -> when(n > 0, "`%s` still has %s of the lost messages", server, n));
+        addIntervals("stored twice", s.duplicated());
+        addIntervals("unexpected, not in the ledger", s.unexpected());
         for (Divergence d : s.divergences()) {
             String first =
                     "the leader has " + Messages.plain(d.atLeader()) + ", it has " + Messages.plain(d.atServer());
             when(true, """
                     `%s` has diverged from the leader `%s` at %s sequences; the first is %s: %s
-                    """, d.server(), s.leader(), d.sequences(), d.sequence(), first);
+                    """, d.server(), s.leader(), d.sequences(), d.firstSequence(), first);
         }
         s.behind().forEach((server, n) -> when(true, "`%s` is behind by %s messages", server, n));
         List<FloorBack> dips = s.floorsBack().stream().filter(f -> !f.lasting()).toList();
@@ -148,11 +155,15 @@ public final class AuditText {
                         true, "the ack floor of `%s` went back from %s to %s", f.consumer(), f.highest(), f.found()));
         when(c.refused() > 0, "%s [message|messages] refused at every attempt", c.refused());
         when(c.overwritten() > 0, "%s were replaced by later values of their keys", c.overwritten());
-        String removed = s.stream().limited()
+        String removed = s.stream().hasLimits()
                 ? "limits of the stream (age, count or bytes) or a later consumer may have removed them"
                 : "a consumer may have removed them after the end of the ledger";
-        when(c.untold() > 0, "it is unknown whether %s acknowledged messages are lost: %s", c.untold(), removed);
-        when(c.beyond() > 0, "%s were sent after the end of the ledger", c.beyond());
+        when(
+                c.undetermined() > 0,
+                "it is unknown whether %s acknowledged messages are lost: %s",
+                c.undetermined(),
+                removed);
+        when(c.beyondLedger() > 0, "%s were sent after the end of the ledger", c.beyondLedger());
         when(c.foreign() > 0, "%s messages are from another sender", c.foreign());
         s.unread().forEach((server, why) -> when(true, "not read: `%s`: %s", server, Messages.sentence(why)));
         return found.toString();
@@ -165,10 +176,10 @@ public final class AuditText {
         }
     }
 
-    private void some(String what, Intervals messages) {
+    private void addIntervals(String what, Intervals messages) {
         List<Interval> list = messages.list();
-        String shown = list.stream().limit(SHOWN).map(Object::toString).collect(Collectors.joining(", "));
-        String more = list.size() > SHOWN || messages.omitted() > 0 ? " and more" : "";
+        String shown = list.stream().limit(MAX_LISTED).map(Object::toString).collect(Collectors.joining(", "));
+        String more = list.size() > MAX_LISTED || messages.omitted() > 0 ? " and more" : "";
         when(
                 messages.messages() > 0,
                 "%s: %s: %s%s",
@@ -178,12 +189,12 @@ public final class AuditText {
                 more);
     }
 
-    private static String read(StreamAudit s) {
-        String copies = s.copies().entrySet().stream()
+    private static String describeReplicas(StreamAudit stream) {
+        String replicas = stream.messagesByServer().entrySet().stream()
                 .map(e -> Messages.plain(e.getKey())
-                        + (e.getKey().equals(s.leader()) ? ", leader: " : ": ")
+                        + (e.getKey().equals(stream.leader()) ? ", leader: " : ": ")
                         + e.getValue())
                 .collect(Collectors.joining("; "));
-        return copies.isEmpty() ? "no copy was read" : copies;
+        return replicas.isEmpty() ? "no copy was read" : replicas;
     }
 }

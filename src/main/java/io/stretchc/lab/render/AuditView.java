@@ -2,11 +2,11 @@ package io.stretchc.lab.render;
 
 import static io.stretchc.platform.json.JsonResult.fields;
 
+import io.stretchc.lab.ledger.AckGap;
 import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.FloorBack;
 import io.stretchc.lab.ledger.Interval;
 import io.stretchc.lab.ledger.Intervals;
-import io.stretchc.lab.ledger.Silence;
 import io.stretchc.lab.ledger.StreamAudit;
 import io.stretchc.platform.json.JsonResult;
 import java.util.LinkedHashMap;
@@ -25,12 +25,13 @@ public final class AuditView {
                 "started", report.header().started(),
                 "cluster", Optional.of(report.header().cluster()).filter(c -> !c.isEmpty()),
                 "verdict", report.verdict(),
-                "lost", report.lost(),
-                "nothing_here", report.nothingHere(),
-                "ledger_complete", report.complete(),
-                "ledger_torn", report.torn(),
+                "lost", report.lostMessages(),
+                "nothing_here", report.isLoadAbsent(),
+                "ledger_complete", report.ledgerComplete(),
+                "ledger_torn", report.ledgerTorn(),
                 "streams", report.streams().stream().map(AuditView::stream).toList(),
-                "connections", report.moves().stream().map(m -> timed("", m)).toList());
+                "connections",
+                        report.connections().stream().map(m -> timed("", m)).toList());
     }
 
     /** Converts nanoseconds to seconds with milliseconds. */
@@ -46,7 +47,7 @@ public final class AuditView {
     }
 
     private static Map<String, @Nullable Object> stream(StreamAudit s) {
-        Silence silence = s.silence();
+        AckGap silence = s.longestAckGap();
         return fields(
                 "name", s.stream().name(),
                 "kind", s.stream().kind(),
@@ -60,14 +61,22 @@ public final class AuditView {
                 "diverged", s.divergences(),
                 "behind", s.behind(),
                 "ack_floors_back", s.floorsBack().stream().map(AuditView::floor).toList(),
-                "copies", s.copies(),
+                "copies", s.messagesByServer(),
                 "unread", s.unread());
     }
 
     private static Map<String, @Nullable Object> lost(StreamAudit s) {
         var lost = new LinkedHashMap<Object, @Nullable Object>();
         s.lost().forEach((loss, intervals) -> lost.put(loss, intervals(intervals)));
-        return fields("messages", s.lostMessages(), "", lost, "held_by", s.held(), "rpo_seconds", seconds(s.rpo()));
+        return fields(
+                "messages",
+                s.lostMessages(),
+                "",
+                lost,
+                "held_by",
+                s.lostButHeld(),
+                "rpo_seconds",
+                seconds(s.rpoNanos()));
     }
 
     private static Map<String, @Nullable Object> floor(FloorBack f) {

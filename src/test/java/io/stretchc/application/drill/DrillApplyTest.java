@@ -2,7 +2,7 @@ package io.stretchc.application.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.drill.report.Applied;
+import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.steps.StepId;
 import java.time.Instant;
@@ -21,10 +21,11 @@ class DrillApplyTest {
                 new Entry.Done(BEGIN.plusSeconds(2), CENSUS, 100, Entry.How.HELD),
                 new Entry.Finished(BEGIN.plusSeconds(3), 3000, 120, List.of()));
 
-        var census = new Applied.StepTime("census", 1000, "called");
-        assertThat(DrillApply.applied(journal, "recover", 0, 1))
-                .isEqualTo(new Applied("recover", 3000, 120, 0, 1, List.of(census)));
-        assertThat(DrillApply.applied(journal, "recover", 2, 1).addedMillis()).isEqualTo(-1);
-        assertThat(DrillApply.applied(List.of(), "recover", 0, 1).addedMillis()).isEqualTo(-1);
+        var census = new AppliedPlan.StepTime("census", 1000, "called");
+        assertThat(DrillApply.summarize(journal, "recover", 0, 1))
+                .isEqualTo(new AppliedPlan("recover", 3000, 120, 0, 1, List.of(census)));
+        assertThat(DrillApply.summarize(journal, "recover", 2, 1).addedMillis()).isEqualTo(-1);
+        assertThat(DrillApply.summarize(List.of(), "recover", 0, 1).addedMillis())
+                .isEqualTo(-1);
     }
 }

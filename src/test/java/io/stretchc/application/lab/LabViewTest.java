@@ -40,7 +40,8 @@ final class LabViewTest {
         LocalServer standIn = server("us_2", Role.STAND_IN);
         List<LocalServer> all = List.of(replacement, renamed, stopped, standIn, server("emea_4", Role.ARBITER));
 
-        assertThat(LabView.shown(all, List.of(replacement, standIn))).containsExactly(replacement, stopped, standIn);
-        assertThat(LabView.shown(all, List.of())).containsExactly(renamed, stopped);
+        assertThat(LabView.listedServers(all, List.of(replacement, standIn)))
+                .containsExactly(replacement, stopped, standIn);
+        assertThat(LabView.listedServers(all, List.of())).containsExactly(renamed, stopped);
     }
 }

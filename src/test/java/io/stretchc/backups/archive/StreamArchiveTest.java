@@ -18,21 +18,22 @@ import org.junit.jupiter.api.Test;
 
 /** Archives that nats-server 2.12.15 and 2.15.1 made, whole and in every way cut off or changed. */
 final class StreamArchiveTest {
-    private static final byte[] NAME = {(byte) 0xff, 6, 0, 0, 'S', '2', 's', 'T', 'w', 'O'};
+    private static final byte[] S2_IDENTIFIER = {(byte) 0xff, 6, 0, 0, 'S', '2', 's', 'T', 'w', 'O'};
 
     @Test
     void whatServersMakeIsRead() throws Exception {
-        assertThat(check(made("tar.s2"))).isEqualTo(new Contents(ArchiveFormat.TAR, Set.of(), -1, -1));
-        assertThat(check(made("messages.s2"))).isEqualTo(new Contents(ArchiveFormat.MESSAGES, Set.of("dur"), 40, 40));
+        assertThat(check(readFixture("tar.s2"))).isEqualTo(new ArchiveContents(ArchiveFormat.TAR, Set.of(), -1, -1));
+        assertThat(check(readFixture("messages.s2")))
+                .isEqualTo(new ArchiveContents(ArchiveFormat.MESSAGES, Set.of("dur"), 40, 40));
     }
 
     @Test
     void nothingThatIsCutOffIsTakenForWhole() throws Exception {
         for (String name : new String[] {"tar.s2", "messages.s2"}) {
-            byte[] all = made(name);
+            byte[] all = readFixture(name);
             for (int length = 0; length < all.length; length++) {
-                byte[] cut = Arrays.copyOf(all, length);
-                assertThatThrownBy(() -> check(cut))
+                byte[] truncated = Arrays.copyOf(all, length);
+                assertThatThrownBy(() -> check(truncated))
                         .as(name + " up to " + length)
                         .isInstanceOf(DamagedArchiveException.class);
             }
@@ -43,8 +44,8 @@ final class StreamArchiveTest {
     @Test
     void noChangedBitGoesThrough() throws Exception {
         for (String name : new String[] {"tar.s2", "messages.s2"}) {
-            byte[] all = made(name);
-            byte[] inside = unpacked(all);
+            byte[] all = readFixture(name);
+            byte[] content = unpacked(all);
             for (int at = 0; at < all.length; at++) {
                 for (int bit = 0; bit < 8; bit += 3) {
                     byte[] changed = all.clone();
@@ -53,7 +54,7 @@ final class StreamArchiveTest {
                         check(changed);
                         assertThat(unpacked(changed))
                                 .as(name + " at " + at + ", bit " + bit)
-                                .isEqualTo(inside);
+                                .isEqualTo(content);
                     } catch (DamagedArchiveException e) {
                         assertThat(e).hasMessageMatching("(is|was|holds|has) .*");
                     }
@@ -73,11 +74,11 @@ final class StreamArchiveTest {
     @Test
     void aTarThatItsServerGaveUpIsNotComplete() throws Exception {
         var tar = new ByteArrayOutputStream();
-        tar.write(entry("meta.inf", "{}"));
-        tar.write(entry("errors.txt", "could not read message block [1]"));
+        tar.write(tarEntry("meta.inf", "{}"));
+        tar.write(tarEntry("errors.txt", "could not read message block [1]"));
         tar.write(new byte[1024]);
 
-        assertThatThrownBy(() -> check(plain(tar.toByteArray())))
+        assertThatThrownBy(() -> check(uncompressedS2(tar.toByteArray())))
                 .hasMessage("is not complete: the server that wrote it reported an error");
     }
 
@@ -96,24 +97,26 @@ final class StreamArchiveTest {
     @Test
     void whatIsUnpackedIsToldChunkByChunk() throws Exception {
         for (String name : new String[] {"tar.s2", "messages.s2"}) {
-            byte[] all = made(name);
-            var told = new AtomicLong();
-            StreamArchive.check(new ByteArrayInputStream(all), told::addAndGet);
-            assertThat(told).as(name).hasValue(unpacked(all).length);
+            byte[] all = readFixture(name);
+            var progress = new AtomicLong();
+            StreamArchive.check(new ByteArrayInputStream(all), progress::addAndGet);
+            assertThat(progress).as(name).hasValue(unpacked(all).length);
         }
     }
 
     @Test
     void nothingFollowsTheEndOfATarButZeros() throws Exception {
         var tar = new ByteArrayOutputStream();
-        tar.write(entry("meta.inf", "{}"));
+        tar.write(tarEntry("meta.inf", "{}"));
         tar.write(new byte[1024]);
-        byte[] whole = tar.toByteArray();
+        byte[] complete = tar.toByteArray();
 
-        assertThat(check(plain(Arrays.copyOf(whole, whole.length + 700))).format())
+        assertThat(check(uncompressedS2(Arrays.copyOf(complete, complete.length + 700)))
+                        .format())
                 .isEqualTo(ArchiveFormat.TAR);
-        tar.write(entry("more.inf", "{}"));
-        assertThatThrownBy(() -> check(plain(tar.toByteArray()))).hasMessage("is not what a nats-server writes");
+        tar.write(tarEntry("more.inf", "{}"));
+        assertThatThrownBy(() -> check(uncompressedS2(tar.toByteArray())))
+                .hasMessage("is not what a nats-server writes");
     }
 
     private static byte[] unpacked(byte[] all) throws IOException, DamagedArchiveException {
@@ -126,17 +129,17 @@ final class StreamArchiveTest {
         return out.toByteArray();
     }
 
-    private static Contents check(byte[] archive) throws IOException, DamagedArchiveException {
+    private static ArchiveContents check(byte[] archive) throws IOException, DamagedArchiveException {
         return StreamArchive.check(new ByteArrayInputStream(archive));
     }
 
-    private static byte[] made(String name) throws IOException {
+    private static byte[] readFixture(String name) throws IOException {
         try (InputStream in = Objects.requireNonNull(StreamArchiveTest.class.getResourceAsStream(name), name)) {
             return in.readAllBytes();
         }
     }
 
-    private static byte[] entry(String name, String text) {
+    private static byte[] tarEntry(String name, String text) {
         byte[] data = text.getBytes(StandardCharsets.UTF_8);
         byte[] all = new byte[1024];
         System.arraycopy(name.getBytes(StandardCharsets.UTF_8), 0, all, 0, name.length());
@@ -155,14 +158,14 @@ final class StreamArchiveTest {
     }
 
     /** An S2 stream of one chunk that is not packed. */
-    private static byte[] plain(byte[] data) {
+    private static byte[] uncompressedS2(byte[] data) {
         var crc = new CRC32C();
         crc.update(data);
         int sum = (int) crc.getValue();
         int masked = ((sum >>> 15) | (sum << 17)) + 0xa282ead8;
         int length = data.length + 4;
         var out = new ByteArrayOutputStream();
-        out.writeBytes(NAME);
+        out.writeBytes(S2_IDENTIFIER);
         out.writeBytes(new byte[] {1, (byte) length, (byte) (length >> 8), (byte) (length >> 16)});
         out.writeBytes(new byte[] {(byte) masked, (byte) (masked >> 8), (byte) (masked >> 16), (byte) (masked >> 24)});
         out.writeBytes(data);

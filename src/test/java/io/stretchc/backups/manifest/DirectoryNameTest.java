@@ -39,15 +39,15 @@ final class DirectoryNameTest {
                     .doesNotContain("/", "\\", "\0", " ", ":")
                     .isNotEmpty()
                     .doesNotStartWith(".");
-            assertThat(DirectoryName.read(directory)).as(name).contains(name);
+            assertThat(DirectoryName.decode(directory)).as(name).contains(name);
         }
     }
 
     @Test
     void whatNoNameMakesIsNone() {
-        assertThat(DirectoryName.read("%4")).isEmpty();
-        assertThat(DirectoryName.read("%41")).isEmpty();
-        assertThat(DirectoryName.read("a b")).isEmpty();
-        assertThat(DirectoryName.read("%zz")).isEmpty();
+        assertThat(DirectoryName.decode("%4")).isEmpty();
+        assertThat(DirectoryName.decode("%41")).isEmpty();
+        assertThat(DirectoryName.decode("a b")).isEmpty();
+        assertThat(DirectoryName.decode("%zz")).isEmpty();
     }
 }

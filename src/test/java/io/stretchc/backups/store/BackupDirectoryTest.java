@@ -21,7 +21,7 @@ class BackupDirectoryTest {
     @Test
     void whatIsBeingMadeIsNotInItsPlaceYet() throws Exception {
         try (BackupDirectory directory = open()) {
-            write(directory.fresh("APP", "foo"), "new");
+            write(directory.createStaging("APP", "foo"), "new");
 
             assertThat(home.resolve("APP")).doesNotExist();
 
@@ -34,11 +34,11 @@ class BackupDirectoryTest {
     @Test
     void aFormerBackupIsReplacedAsAWhole() throws Exception {
         try (BackupDirectory directory = open()) {
-            Path first = directory.fresh("APP", "foo");
+            Path first = directory.createStaging("APP", "foo");
             write(first, "old");
             Files.writeString(first.resolve("stream.tar.s2"), "old");
             directory.publish("APP", "foo");
-            write(directory.fresh("APP", "foo"), "new");
+            write(directory.createStaging("APP", "foo"), "new");
             assertThat(home.resolve("APP/foo/backup.json")).hasContent("old");
 
             directory.publish("APP", "foo");
@@ -51,10 +51,10 @@ class BackupDirectoryTest {
     @Test
     void whatAnInterruptedBackupLeftIsNotPartOfTheNextOne() throws Exception {
         try (BackupDirectory directory = open()) {
-            Files.writeString(directory.fresh("APP", "foo").resolve("arriving"), "half");
+            Files.writeString(directory.createStaging("APP", "foo").resolve("arriving"), "half");
         }
         try (BackupDirectory directory = open()) {
-            assertThat(directory.fresh("APP", "foo")).isEmptyDirectory();
+            assertThat(directory.createStaging("APP", "foo")).isEmptyDirectory();
         }
     }
 
@@ -64,7 +64,7 @@ class BackupDirectoryTest {
         write(Files.createDirectories(home.resolve(".partial/APP/foo/former")), "old");
 
         try (BackupDirectory directory = open()) {
-            directory.whole("APP", "foo");
+            directory.intactManifest("APP", "foo");
 
             assertThat(home.resolve("APP/foo/backup.json")).hasContent("old");
         }
@@ -76,7 +76,7 @@ class BackupDirectoryTest {
         write(Files.createDirectories(home.resolve("APP/foo")), "new");
 
         try (BackupDirectory directory = open()) {
-            directory.whole("APP", "foo");
+            directory.intactManifest("APP", "foo");
 
             assertThat(home.resolve("APP/foo/backup.json")).hasContent("new");
         }
@@ -85,7 +85,7 @@ class BackupDirectoryTest {
     @Test
     void oneProcessWritesAtATime() throws Exception {
         try (BackupDirectory first = open()) {
-            assertThat(first.of("APP", "foo").there()).isFalse();
+            assertThat(first.backupOf("APP", "foo").exists()).isFalse();
             assertThatThrownBy(this::open).isInstanceOf(BackupException.class).hasMessageContaining(home.toString());
         }
         open().close();
@@ -96,11 +96,11 @@ class BackupDirectoryTest {
     void noNameLeadsOutOfTheDirectory() throws Exception {
         try (BackupDirectory directory = open()) {
             for (String name : new String[] {"..", ".", "../../etc", "a/b", "/etc", "", "\u0000", ".partial", "ü"}) {
-                Path inside =
-                        home.relativize(directory.of(name, name).directory().normalize());
+                Path inside = home.relativize(
+                        directory.backupOf(name, name).directory().normalize());
                 assertThat(inside.getNameCount()).as(name).isEqualTo(2);
                 assertThat(inside.startsWith("..")).as(name).isFalse();
-                assertThat(directory.of(name, name).directory())
+                assertThat(directory.backupOf(name, name).directory())
                         .as(name)
                         .doesNotHaveToString(home + "/.partial/.partial");
             }
@@ -111,7 +111,7 @@ class BackupDirectoryTest {
     @DisabledOnOs(OS.WINDOWS)
     void whatStreamsHoldIsItsOwnersOnly() throws Exception {
         try (BackupDirectory directory = open()) {
-            write(directory.fresh("APP", "foo"), "new");
+            write(directory.createStaging("APP", "foo"), "new");
             directory.publish("APP", "foo");
         }
         for (String path : new String[] {"APP", "APP/foo"}) {

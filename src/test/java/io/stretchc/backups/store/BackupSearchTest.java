@@ -27,7 +27,7 @@ class BackupSearchTest {
 
     @Test
     void aBackupOfThisProgramIsKnownByItsManifest() throws Exception {
-        taken("monday", "a b", "foo");
+        writeBackup("monday", "a b", "foo");
 
         assertThat(BackupSearch.below(home.toString())).singleElement().satisfies(found -> {
             assertThat(found.backup().directory()).isEqualTo(home.resolve("monday/a%20b/foo"));
@@ -41,7 +41,7 @@ class BackupSearchTest {
     /** It writes down neither the account nor the time. */
     @Test
     void aBackupOfTheNatsCliIsKnownByItsPlace() throws Exception {
-        Path file = cli("APP/foo");
+        Path file = writeCliBackup("APP/foo");
         Files.setLastModifiedTime(file, FileTime.from(TAKEN));
 
         BackupSearch.Found found = BackupSearch.below(home.toString()).get(0);
@@ -54,7 +54,7 @@ class BackupSearchTest {
 
     @Test
     void theDirectoryThatIsSearchedNamesNoAccount() throws Exception {
-        cli("APP/foo");
+        writeCliBackup("APP/foo");
 
         assertThat(BackupSearch.below(home.resolve("APP/foo").toString()))
                 .singleElement()
@@ -64,9 +64,9 @@ class BackupSearchTest {
 
     @Test
     void allAreFoundInTheOrderOfTheirPaths() throws Exception {
-        cli("b/APP/foo");
-        cli("a/APP/foo");
-        taken("c", "APP", "bar");
+        writeCliBackup("b/APP/foo");
+        writeCliBackup("a/APP/foo");
+        writeBackup("c", "APP", "bar");
 
         assertThat(BackupSearch.below(home.toString()))
                 .extracting(f -> home.relativize(f.backup().directory()).toString())
@@ -75,14 +75,14 @@ class BackupSearchTest {
 
     @Test
     void whatIsNotWholeYetIsNoBackup() throws Exception {
-        cli(".partial/APP/foo/fresh");
+        writeCliBackup(".partial/APP/foo/fresh");
 
         assertThat(BackupSearch.below(home.toString())).isEmpty();
     }
 
     @Test
     void oneThatCannotBeReadIsFoundWithItsFault() throws Exception {
-        cli("APP/foo");
+        writeCliBackup("APP/foo");
         Files.writeString(home.resolve("APP/foo/stretchc.json"), "{}");
 
         assertThat(BackupSearch.below(home.toString()))
@@ -93,7 +93,7 @@ class BackupSearchTest {
     /** A link could lead round in a circle, or to somebody else's files. */
     @Test
     void linksAreNotFollowed() throws Exception {
-        cli("a/APP/foo");
+        writeCliBackup("a/APP/foo");
         Files.createSymbolicLink(home.resolve("a/circle"), home.resolve("a"));
 
         assertThat(BackupSearch.below(home.toString())).hasSize(1);
@@ -107,13 +107,13 @@ class BackupSearchTest {
     }
 
     /** The files of the CLI; its configuration. */
-    private Path cli(String path) throws IOException {
+    private Path writeCliBackup(String path) throws IOException {
         Path directory = Files.createDirectories(home.resolve(path));
         Files.write(directory.resolve("stream.arc.s2"), FakeAccounts.ARCHIVE);
         return Files.writeString(directory.resolve("backup.json"), FakeAccounts.SNAPSHOT);
     }
 
-    private void taken(String below, String account, String stream) throws Exception {
+    private void writeBackup(String below, String account, String stream) throws Exception {
         try (var directory = BackupDirectory.open(home.resolve(below).toString())) {
             var backups = new StreamBackups(
                     directory,

@@ -22,7 +22,7 @@ public final class FakeAccounts implements Accounts {
             + "\"state\":{\"messages\":40,\"bytes\":4000,\"first_seq\":1,\"last_seq\":40}}";
 
     /** What goes wrong with the next transfers, one each. */
-    final Queue<Exception> faults = new ArrayDeque<>();
+    final Queue<Exception> failures = new ArrayDeque<>();
 
     /** What {@code STREAM.RESTORE} is told, and answers. */
     final List<String> requests = new ArrayList<>();
@@ -44,7 +44,7 @@ public final class FakeAccounts implements Accounts {
     public ClusterQuery query(String account) {
         return new ClusterQuery() {
             @Override
-            public List<String> askAll(String subject, String payload, Duration quiet, Duration deadline) {
+            public List<String> askAll(String subject, String payload, Duration chunkTimeout, Duration deadline) {
                 throw new UnsupportedOperationException(subject);
             }
 
@@ -66,23 +66,24 @@ public final class FakeAccounts implements Accounts {
     public Transfer transfer(String account) {
         return new Transfer() {
             @Override
-            public String snapshot(String stream, Scope scope, int chunk, int window, Duration quiet, Sink sink)
+            public String snapshot(
+                    String stream, Scope scope, int chunkBytes, int windowBytes, Duration chunkTimeout, Sink sink)
                     throws TransferException, IOException {
                 snapshots++;
-                for (int at = 0; at < archive.length; at += chunk) {
-                    sink.more(Arrays.copyOfRange(archive, at, Math.min(archive.length, at + chunk)));
+                for (int at = 0; at < archive.length; at += chunkBytes) {
+                    sink.more(Arrays.copyOfRange(archive, at, Math.min(archive.length, at + chunkBytes)));
                     failOnce();
                 }
                 return SNAPSHOT;
             }
 
             @Override
-            public String restore(String stream, String request, Duration patience, Source source)
+            public String restore(String stream, String request, Duration unpackTimeout, Source source)
                     throws TransferException, IOException {
                 failOnce();
                 requests.add(stream + " " + request);
-                for (byte[] piece = source.more(100); piece.length > 0; piece = source.more(100)) {
-                    restored.writeBytes(piece);
+                for (byte[] bytes = source.more(100); bytes.length > 0; bytes = source.more(100)) {
+                    restored.writeBytes(bytes);
                 }
                 return restoreAnswer;
             }
@@ -93,11 +94,11 @@ public final class FakeAccounts implements Accounts {
     }
 
     private void failOnce() throws TransferException, IOException {
-        Exception fault = faults.poll();
-        if (fault instanceof TransferException transfer) {
+        Exception failure = failures.poll();
+        if (failure instanceof TransferException transfer) {
             throw transfer;
         }
-        if (fault instanceof IOException io) {
+        if (failure instanceof IOException io) {
             throw io;
         }
     }

@@ -50,12 +50,12 @@ class StoredBackupTest {
 
     @Test
     void aWholeBackupIsRead() throws Exception {
-        StoredBackup.Whole whole = backup.check();
+        StoredBackup.Whole verified = backup.check();
 
-        assertThat(backup.there()).isTrue();
-        assertThat(whole.contents().messages()).isEqualTo(40);
-        assertThat(whole.sha256()).isEqualTo(FileHash.of(archive));
-        assertThat(backup.intact(whole.manifest().orElseThrow())).isTrue();
+        assertThat(backup.exists()).isTrue();
+        assertThat(verified.contents().messages()).isEqualTo(40);
+        assertThat(verified.sha256()).isEqualTo(FileHash.of(archive));
+        assertThat(backup.isIntact(verified.manifest().orElseThrow())).isTrue();
     }
 
     /** The nats CLI writes no manifest. */
@@ -70,9 +70,9 @@ class StoredBackupTest {
     void anArchiveThatIsCutOffIsNotUsed() throws Exception {
         Files.write(archive, Arrays.copyOf(FakeAccounts.ARCHIVE, 200));
 
-        refused("stream.arc.s2", "200 bytes");
+        assertRejected("stream.arc.s2", "200 bytes");
         Files.delete(manifest);
-        refused("stream.arc.s2");
+        assertRejected("stream.arc.s2");
     }
 
     @Test
@@ -81,38 +81,38 @@ class StoredBackupTest {
         changed[changed.length / 2] ^= 1;
         Files.write(archive, changed);
 
-        refused("stream.arc.s2", "SHA-256");
+        assertRejected("stream.arc.s2", "SHA-256");
     }
 
     @Test
     void aChangedConfigurationIsNoticed() throws Exception {
         Files.writeString(file, Files.readString(file).replace("\"num_replicas\": 3", "\"num_replicas\": 1"));
 
-        refused("backup.json", "SHA-256");
+        assertRejected("backup.json", "SHA-256");
     }
 
     @Test
     void aFileThatIsMissingIsNamed() throws Exception {
         Files.move(archive, home.resolve("archive"));
-        refused("stream.arc.s2");
+        assertRejected("stream.arc.s2");
         Files.move(home.resolve("archive"), archive);
 
         Files.delete(file);
-        refused("backup.json");
+        assertRejected("backup.json");
     }
 
     @Test
     void ofTwoArchivesOneMustBeAnothers() throws Exception {
         Files.write(backup.directory().resolve("stream.tar.s2"), FakeAccounts.ARCHIVE);
 
-        refused("two archives");
+        assertRejected("two archives");
     }
 
     @Test
     void aManifestThatWasEditedIsNotReliedOn() throws Exception {
         Files.writeString(manifest, Files.readString(manifest).replace("\"messages\" : 40", "\"messages\" : 41"));
 
-        refused("stretchc.json");
+        assertRejected("stretchc.json");
     }
 
     @Test
@@ -124,7 +124,7 @@ class StoredBackupTest {
                         .replace("\"messages\": 40", "\"messages\": 99")
                         .replace("\"last_seq\": 40", "\"last_seq\": 99"));
 
-        refused("40", "99");
+        assertRejected("40", "99");
     }
 
     @Test
@@ -132,7 +132,7 @@ class StoredBackupTest {
         Files.delete(manifest);
         for (String text : new String[] {"", "[]", "{\"config\":{}}", "{\"config\":{\"name\":\"foo\"}}"}) {
             Files.writeString(file, text);
-            refused("backup.json");
+            assertRejected("backup.json");
         }
     }
 
@@ -143,20 +143,20 @@ class StoredBackupTest {
         Files.createSymbolicLink(archive, home.resolve("archive"));
         Files.delete(manifest);
 
-        refused("no archive");
+        assertRejected("no archive");
     }
 
     @Test
     void anEmptyDirectoryIsNone() throws IOException {
-        assertThat(new StoredBackup(Files.createDirectories(home.resolve("empty"))).there())
+        assertThat(new StoredBackup(Files.createDirectories(home.resolve("empty"))).exists())
                 .isFalse();
     }
 
-    private void refused(String... words) {
+    private void assertRejected(String... fragments) {
         assertThatThrownBy(backup::check)
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining(backup.directory().toString())
                 .message()
-                .contains(words);
+                .contains(fragments);
     }
 }

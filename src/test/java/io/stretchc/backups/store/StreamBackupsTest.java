@@ -37,44 +37,44 @@ class StreamBackupsTest {
 
     @Test
     void aBackupIsTheFilesOfTheNatsCliAndAManifest() throws Exception {
-        Outcome outcome = take();
+        Outcome outcome = backUp();
 
         assertThat(outcome).isInstanceOf(Outcome.Made.class);
-        StoredBackup.Whole whole = stored().check();
-        assertThat(whole.archive()).hasBinaryContent(FakeAccounts.ARCHIVE).hasFileName("stream.arc.s2");
-        assertThat(whole.file().counts().messages()).isEqualTo(40);
-        assertThat(whole.manifest()).contains(((Outcome.Made) outcome).manifest());
-        assertThat(whole.manifest().orElseThrow().taken()).isEqualTo("2026-01-02T03:04:05Z");
+        StoredBackup.Whole verified = stored().check();
+        assertThat(verified.archive()).hasBinaryContent(FakeAccounts.ARCHIVE).hasFileName("stream.arc.s2");
+        assertThat(verified.file().counts().messages()).isEqualTo(40);
+        assertThat(verified.manifest()).contains(((Outcome.Made) outcome).manifest());
+        assertThat(verified.manifest().orElseThrow().taken()).isEqualTo("2026-01-02T03:04:05Z");
         assertThat(home.resolve(".partial")).doesNotExist();
         assertThat(files(stored().directory())).containsExactly("backup.json", "stream.arc.s2", "stretchc.json");
     }
 
     @Test
     void aStreamThatDidNotChangeIsNotTakenAgain() throws Exception {
-        take();
+        backUp();
 
-        assertThat(take()).isInstanceOf(Outcome.Unchanged.class);
+        assertThat(backUp()).isInstanceOf(Outcome.Unchanged.class);
         assertThat(accounts.snapshots).isEqualTo(1);
     }
 
     @Test
     void aStreamThatChangedIs() throws Exception {
-        take();
+        backUp();
         accounts.info = FakeAccounts.info(41);
 
-        assertThat(take()).isInstanceOf(Outcome.Made.class);
+        assertThat(backUp()).isInstanceOf(Outcome.Made.class);
         assertThat(accounts.snapshots).isEqualTo(2);
     }
 
     @Test
     void aBackupThatIsDamagedIsMadeAnew() throws Exception {
-        take();
+        backUp();
         Path archive = stored().check().archive();
         byte[] changed = FakeAccounts.ARCHIVE.clone();
         changed[changed.length / 2] ^= 1;
         Files.write(archive, changed);
 
-        assertThat(take()).isInstanceOf(Outcome.Made.class);
+        assertThat(backUp()).isInstanceOf(Outcome.Made.class);
         assertThat(archive).hasBinaryContent(FakeAccounts.ARCHIVE);
     }
 
@@ -83,61 +83,61 @@ class StreamBackupsTest {
     void aStreamThatNobodyDescribesIsTakenEveryTime() throws Exception {
         accounts.info = "";
 
-        assertThat(take()).isInstanceOf(Outcome.Made.class);
-        assertThat(take()).isInstanceOf(Outcome.Made.class);
+        assertThat(backUp()).isInstanceOf(Outcome.Made.class);
+        assertThat(backUp()).isInstanceOf(Outcome.Made.class);
         assertThat(stored().check().manifest().orElseThrow().live()).isEmpty();
     }
 
     @Test
     void whatPassesIsTriedThreeTimes() throws Exception {
-        accounts.faults.addAll(Collections.nCopies(2, new TransferException(true, "it stopped")));
-        assertThat(take()).isInstanceOf(Outcome.Made.class);
+        accounts.failures.addAll(Collections.nCopies(2, new TransferException(true, "it stopped")));
+        assertThat(backUp()).isInstanceOf(Outcome.Made.class);
         assertThat(accounts.snapshots).isEqualTo(3);
     }
 
     @Test
     void theFourthTryIsNotMade() throws Exception {
-        accounts.faults.addAll(Collections.nCopies(3, new TransferException(true, "it stopped")));
+        accounts.failures.addAll(Collections.nCopies(3, new TransferException(true, "it stopped")));
 
-        assertThat(take()).isEqualTo(new Outcome.Failed("it stopped"));
+        assertThat(backUp()).isEqualTo(new Outcome.Failed("it stopped"));
         assertThat(accounts.snapshots).isEqualTo(3);
     }
 
     @Test
     void whatDoesNotPassIsNotTriedAgain() throws Exception {
-        accounts.faults.add(new TransferException(false, "400/10052 storage exceeded"));
+        accounts.failures.add(new TransferException(false, "400/10052 storage exceeded"));
 
-        assertThat(take()).isEqualTo(new Outcome.Failed("400/10052 storage exceeded"));
+        assertThat(backUp()).isEqualTo(new Outcome.Failed("400/10052 storage exceeded"));
         assertThat(accounts.snapshots).isEqualTo(1);
     }
 
     @Test
     void aFailureLeavesTheFormerBackup() throws Exception {
-        take();
-        StoredBackup.Whole former = stored().check();
+        backUp();
+        StoredBackup.Whole previous = stored().check();
         accounts.info = FakeAccounts.info(41);
         accounts.archive = java.util.Arrays.copyOf(FakeAccounts.ARCHIVE, 200);
 
-        assertThat(take()).isInstanceOf(Outcome.Failed.class);
-        assertThat(stored().check()).isEqualTo(former);
+        assertThat(backUp()).isInstanceOf(Outcome.Failed.class);
+        assertThat(stored().check()).isEqualTo(previous);
     }
 
     @Test
     void aDiskThatIsFullEndsTheBackup() {
-        accounts.faults.add(new IOException("no space left on device"));
+        accounts.failures.add(new IOException("no space left on device"));
 
-        assertThatThrownBy(this::take).isInstanceOf(BackupException.class);
+        assertThatThrownBy(this::backUp).isInstanceOf(BackupException.class);
     }
 
     @Test
     void itIsRestoredByteForByte() throws Exception {
-        take();
-        var told = new AtomicLong();
+        backUp();
+        var progress = new AtomicLong();
 
-        stored().check().restore(accounts.transfer("APP"), java.util.List.of("dc:2"), 1, told::addAndGet);
+        stored().check().restore(accounts.transfer("APP"), java.util.List.of("dc:2"), 1, progress::addAndGet);
 
         assertThat(accounts.restored.toByteArray()).isEqualTo(FakeAccounts.ARCHIVE);
-        assertThat(told).hasValue(FakeAccounts.ARCHIVE.length);
+        assertThat(progress).hasValue(FakeAccounts.ARCHIVE.length);
         assertThat(accounts.requests)
                 .containsExactly("foo {\"config\":{\"name\":\"foo\",\"num_replicas\":1,"
                         + "\"placement\":{\"tags\":[\"dc:2\"]}},"
@@ -146,7 +146,7 @@ class StreamBackupsTest {
 
     @Test
     void aRestoreThatTheServerRefusesIsAFault() throws Exception {
-        take();
+        backUp();
         accounts.restoreAnswer =
                 "{\"error\":{\"code\":500,\"err_code\":10062,\"description\":\"could not be restored\"}}";
 
@@ -155,7 +155,7 @@ class StreamBackupsTest {
                 .hasMessage("500/10062 could not be restored");
     }
 
-    private Outcome take() throws Exception {
+    private Outcome backUp() throws Exception {
         try (var directory = BackupDirectory.open(home.toString())) {
             return new StreamBackups(directory, accounts, InstantSource.fixed(NOW), SETTINGS).take(TARGET, more -> {});
         }

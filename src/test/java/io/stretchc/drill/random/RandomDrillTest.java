@@ -17,83 +17,88 @@ import org.junit.jupiter.api.Test;
 
 class RandomDrillTest {
     private static final ResolvedTopology TOPOLOGY = Topologies.resolve(Topologies.STRETCH);
-    private static final List<RandomDrill> MANY = LongStream.range(0, 500)
+    private static final List<RandomDrill> DRILLS = LongStream.range(0, 500)
             .mapToObj(seed -> RandomDrill.of(TOPOLOGY, seed))
             .toList();
 
     @Test
     void theSameSeedIsTheSameNight() {
-        assertThat(RandomDrill.of(TOPOLOGY, 7)).isEqualTo(MANY.get(7));
-        assertThat(MANY).doesNotHaveDuplicates();
+        assertThat(RandomDrill.of(TOPOLOGY, 7)).isEqualTo(DRILLS.get(7));
+        assertThat(DRILLS).doesNotHaveDuplicates();
     }
 
     @Test
     void halfOfTheServersOrMoreSurvive() {
-        assertThat(MANY).allSatisfy(night -> {
+        assertThat(DRILLS).allSatisfy(drill -> {
             List<ServerModel> voters =
-                    FailureScope.in(TOPOLOGY, night.lost()).backbone().voters();
-            long lost =
-                    voters.stream().filter(v -> night.lost().equals(v.site())).count();
+                    FailureScope.in(TOPOLOGY, drill.lostScope()).backbone().voters();
+            long lost = voters.stream()
+                    .filter(v -> drill.lostScope().equals(v.site()))
+                    .count();
             assertThat(lost).isBetween(1L, voters.size() / 2L);
         });
     }
 
     @Test
     void onlyALostServerReturnsLateAndOnlySurvivorsFailLater() {
-        assertThat(MANY).allSatisfy(night -> {
-            List<String> lost = FailureScope.in(TOPOLOGY, night.lost()).backbone().voters().stream()
-                    .filter(v -> night.lost().equals(v.site()))
+        assertThat(DRILLS).allSatisfy(drill -> {
+            List<String> lost = FailureScope.in(TOPOLOGY, drill.lostScope()).backbone().voters().stream()
+                    .filter(v -> drill.lostScope().equals(v.site()))
                     .map(v -> v.name().text())
                     .toList();
-            assertThat(night.troubles())
-                    .allSatisfy(
-                            t -> assertThat(lost.contains(t.target())).isEqualTo(t.kind() == Trouble.Kind.LATE_RETURN));
+            assertThat(drill.faults())
+                    .allSatisfy(t -> assertThat(lost.contains(t.target()))
+                            .isEqualTo(t.kind() == InjectedFault.Kind.LATE_RETURN));
         });
     }
 
     @Test
     void aStreamThatIsDeletedWasThere() {
-        assertThat(MANY)
-                .allSatisfy(night -> assertThat(night.streams())
+        assertThat(DRILLS)
+                .allSatisfy(drill -> assertThat(drill.streams())
                         .extracting(RandomDrillStream::name)
-                        .containsAll(night.troubles().stream()
-                                .filter(t -> t.kind() == Trouble.Kind.DELETE_STREAM)
-                                .map(Trouble::target)
+                        .containsAll(drill.faults().stream()
+                                .filter(t -> t.kind() == InjectedFault.Kind.DELETE_STREAM)
+                                .map(InjectedFault::target)
                                 .toList()));
     }
 
     @Test
     void everyKindOfLossStreamAndTroubleComesUp() {
-        assertThat(MANY).extracting(RandomDrill::forGood).contains(true, false);
-        assertThat(MANY).extracting(RandomDrill::wiped).contains(true, false);
-        assertThat(MANY).extracting(n -> n.lost().text()).contains("us", "emea").anyMatch(l -> l.contains(","));
-        assertThat(MANY)
+        assertThat(DRILLS).extracting(RandomDrill::permanentLoss).contains(true, false);
+        assertThat(DRILLS).extracting(RandomDrill::disksWiped).contains(true, false);
+        assertThat(DRILLS)
+                .extracting(n -> n.lostScope().text())
+                .contains("us", "emea")
+                .anyMatch(l -> l.contains(","));
+        assertThat(DRILLS)
                 .flatExtracting(RandomDrill::streams)
                 .extracting(RandomDrillStream::kind)
                 .contains(RandomDrillStream.Kind.values());
-        assertThat(MANY)
-                .flatExtracting(RandomDrill::troubles)
-                .extracting(Trouble::kind)
-                .contains(Trouble.Kind.values());
+        assertThat(DRILLS)
+                .flatExtracting(RandomDrill::faults)
+                .extracting(InjectedFault::kind)
+                .contains(InjectedFault.Kind.values());
     }
 
     @Test
     void disksAreWipedOnlyWhenTheirServersAreGivenUp() {
-        assertThat(MANY).filteredOn(RandomDrill::wiped).allMatch(RandomDrill::forGood);
+        assertThat(DRILLS).filteredOn(RandomDrill::disksWiped).allMatch(RandomDrill::permanentLoss);
     }
 
     @Test
     void everyKindOfChangeComesUpAndASiteIsLostInTheMiddleOfSome() {
-        List<RandomDrill> planned = MANY.stream().filter(RandomDrill::planned).toList();
+        List<RandomDrill> planned =
+                DRILLS.stream().filter(RandomDrill::plannedChange).toList();
 
         assertThat(planned)
                 .flatExtracting(RandomDrill::changes)
                 .extracting(RandomDrill.Change::kind)
                 .contains(TopologyChange.values());
         assertThat(planned)
-                .flatExtracting(RandomDrill::troubles)
-                .filteredOn(t -> t.kind() == Trouble.Kind.LOSE_SITE)
-                .extracting(t -> t.seconds() > 0)
+                .flatExtracting(RandomDrill::faults)
+                .filteredOn(t -> t.kind() == InjectedFault.Kind.LOSE_SITE)
+                .extracting(t -> t.durationSeconds() > 0)
                 .contains(true, false);
     }
 
@@ -102,8 +107,8 @@ class RandomDrillTest {
         ServerVersion version = Objects.requireNonNull(TOPOLOGY.backbone().version());
         SourceNode declared = Topologies.document(Topologies.STRETCH).root();
 
-        assertThat(MANY)
-                .filteredOn(RandomDrill::planned)
+        assertThat(DRILLS)
+                .filteredOn(RandomDrill::plannedChange)
                 .extracting(n -> {
                     var draft = new TopologyDraft(declared);
                     draft.declare(n.streams(), version);
@@ -114,11 +119,11 @@ class RandomDrillTest {
 
     @Test
     void aKindOfTroubleCanBeLeftOut() {
-        assertThat(MANY)
-                .map(n -> n.without(Trouble.Kind.FULL_DISK))
-                .flatExtracting(RandomDrill::troubles)
-                .extracting(Trouble::kind)
-                .contains(Trouble.Kind.PAUSE)
-                .doesNotContain(Trouble.Kind.FULL_DISK);
+        assertThat(DRILLS)
+                .map(n -> n.without(InjectedFault.Kind.FULL_DISK))
+                .flatExtracting(RandomDrill::faults)
+                .extracting(InjectedFault::kind)
+                .contains(InjectedFault.Kind.PAUSE)
+                .doesNotContain(InjectedFault.Kind.FULL_DISK);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.lab.ledger.ClientView;
 import io.stretchc.lab.ledger.LedgerEntry;
-import io.stretchc.lab.ledger.StreamView;
+import io.stretchc.lab.ledger.StreamTimeline;
 import org.junit.jupiter.api.Test;
 
 /** What clients saw, from the entries of a ledger. */
@@ -14,26 +14,27 @@ class ClientViewTest {
     void theOutageIsTheLongestGapThatTouchesTheLoss() {
         ClientView view = Drills.acked(Drills.load(), "a", 1, 9, 10, 17, 18, 30);
 
-        StreamView stream = view.streams(at(10.5), at(20)).get(0);
+        StreamTimeline stream = view.streams(at(10.5), at(20)).get(0);
 
-        assertThat(stream.outage()).isEqualTo(new StreamView.Outage(at(18), at(30), true));
-        assertThat(view.streams(at(10.5), at(17.5)).get(0).outage())
+        assertThat(stream.longestOutage()).isEqualTo(new StreamTimeline.Outage(at(18), at(30), true));
+        assertThat(view.streams(at(10.5), at(17.5)).get(0).longestOutage())
                 .as("what began after all was over is left out")
-                .isEqualTo(new StreamView.Outage(at(10), at(17), true));
+                .isEqualTo(new StreamTimeline.Outage(at(10), at(17), true));
     }
 
     @Test
     void aStreamThatComesBackAndGoesAgainIsBackAtTheEnd() {
         ClientView view = Drills.acked(Drills.load(), "a", 1, 9, 10, 17, 18, 21, 21.5, 22, 40);
 
-        assertThat(view.streams(at(10.5), at(21.8)).get(0).back()).isEqualTo(at(21));
+        assertThat(view.streams(at(10.5), at(21.8)).get(0).recoveredAt()).isEqualTo(at(21));
     }
 
     @Test
     void aGapBeforeTheLossIsNoOutage() {
         ClientView view = Drills.acked(Drills.load(), "a", 1, 9, 10, 11);
 
-        assertThat(view.streams(at(9.5), at(20)).get(0).outage()).isEqualTo(new StreamView.Outage(at(9), at(10), true));
+        assertThat(view.streams(at(9.5), at(20)).get(0).longestOutage())
+                .isEqualTo(new StreamTimeline.Outage(at(9), at(10), true));
     }
 
     @Test
@@ -41,21 +42,21 @@ class ClientViewTest {
         ClientView view = Drills.acked(Drills.load(), "a", 1, 2);
         Drills.add(view, new LedgerEntry.Timeout(at(30), "a", 3));
 
-        StreamView stream = view.streams(at(5), at(40)).get(0);
+        StreamTimeline stream = view.streams(at(5), at(40)).get(0);
 
-        assertThat(stream.outage()).isEqualTo(new StreamView.Outage(at(2), at(30), false));
-        assertThat(stream.failures().get(30)).isEqualTo(1);
-        assertThat(stream.acks()).hasSize(31);
+        assertThat(stream.longestOutage()).isEqualTo(new StreamTimeline.Outage(at(2), at(30), false));
+        assertThat(stream.failuresPerSecond().get(30)).isEqualTo(1);
+        assertThat(stream.acksPerSecond()).hasSize(31);
     }
 
     @Test
     void aStreamThatNeverAcknowledgedIsOutAllTheTime() {
         ClientView view = Drills.acked(Drills.load(), "a", 1, 2, 8);
 
-        StreamView stream = view.streams(at(3), at(5)).get(1);
+        StreamTimeline stream = view.streams(at(3), at(5)).get(1);
 
         assertThat(stream.acked()).isZero();
-        assertThat(stream.outage().ended()).isFalse();
+        assertThat(stream.longestOutage().ended()).isFalse();
     }
 
     @Test
@@ -63,7 +64,7 @@ class ClientViewTest {
         ClientView view = Drills.acked(Drills.load(), "a", 1);
         Drills.add(view, new LedgerEntry.Ack(at(7), "a", 1, "A", 99, true));
 
-        assertThat(view.ack("A", "a", 1)).contains(new ClientView.Ack(at(1), 1));
-        assertThat(view.ack("A", "b", 1)).isEmpty();
+        assertThat(view.firstAck("A", "a", 1)).contains(new ClientView.Ack(at(1), 1));
+        assertThat(view.firstAck("A", "b", 1)).isEmpty();
     }
 }

@@ -7,7 +7,7 @@ import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.LedgerException;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.lab.ledger.StreamKind;
-import io.stretchc.lab.ledger.StreamView;
+import io.stretchc.lab.ledger.StreamTimeline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +40,8 @@ public final class Drills {
     /** Adds what became of an attempt, which is as long ago. */
     static void add(ClientView view, LedgerEntry.Sent entry) {
         try {
-            view.book().add(new LedgerEntry.Attempt(entry.at(), entry.writer(), entry.counter()));
-            view.book().add(entry);
+            view.ledger().add(new LedgerEntry.Attempt(entry.at(), entry.writer(), entry.counter()));
+            view.ledger().add(entry);
         } catch (LedgerException e) {
             throw new AssertionError(e);
         }
@@ -59,12 +59,13 @@ public final class Drills {
     }
 
     /** An audit that misses messages of the stream A, of which it names only these. */
-    static AuditFacts audit(long lost, String named, double seconds, AuditFacts.Floor... floors) {
-        var none = new AuditFacts.Messages(0, List.of());
-        var gone = new AuditFacts.Lost(lost, none, new AuditFacts.Messages(lost, List.of(named)), none, seconds);
-        return new AuditFacts(
+    static AuditOutput audit(long lost, String named, double seconds, AuditOutput.Floor... floors) {
+        var none = new AuditOutput.Messages(0, List.of());
+        var lostMessages =
+                new AuditOutput.Lost(lost, none, new AuditOutput.Messages(lost, List.of(named)), none, seconds);
+        return new AuditOutput(
                 AuditReport.Verdict.BROKEN,
-                List.of(new AuditFacts.Stream("A", gone, none, none, List.of(), List.of(floors))));
+                List.of(new AuditOutput.Stream("A", lostMessages, none, none, List.of(), List.of(floors))));
     }
 
     public static long at(double seconds) {
@@ -72,7 +73,7 @@ public final class Drills {
     }
 
     /** A report with everything in it, and these words in its names. */
-    public static DrillReport report(DrillReport.Outcome outcome, String words) {
+    public static DrillReport report(DrillReport.Outcome outcome, String text) {
         ClientView view = load();
         for (int i = 0; i < 400; i++) {
             double at = 0.1 * i;
@@ -83,30 +84,30 @@ public final class Drills {
             }
             add(view, new LedgerEntry.Ack(at(at), "b", i + 1, "B", i + 1, false));
         }
-        List<Mark> marks = List.of(
-                new Mark(Mark.Kind.KILLED, at(10)),
-                new Mark(Mark.Kind.DETECTED, at(12.5)),
-                new Mark(Mark.Kind.PLANNED, at(13)),
-                new Mark(Mark.Kind.META_LEADER, at(20)),
-                new Mark(Mark.Kind.APPLIED, at(26)),
-                new Mark(Mark.Kind.BACK_PLANNED, at(29)),
-                new Mark(Mark.Kind.BACK, at(36)),
-                new Mark(Mark.Kind.VERIFIED, at(37)),
-                new Mark(Mark.Kind.ENDED, at(40)));
+        List<Milestone> marks = List.of(
+                new Milestone(Milestone.Kind.KILLED, at(10)),
+                new Milestone(Milestone.Kind.DETECTED, at(12.5)),
+                new Milestone(Milestone.Kind.PLANNED, at(13)),
+                new Milestone(Milestone.Kind.META_LEADER_ELECTED, at(20)),
+                new Milestone(Milestone.Kind.APPLIED, at(26)),
+                new Milestone(Milestone.Kind.FAILBACK_PLANNED, at(29)),
+                new Milestone(Milestone.Kind.FAILBACK_APPLIED, at(36)),
+                new Milestone(Milestone.Kind.VERIFIED, at(37)),
+                new Milestone(Milestone.Kind.LOAD_ENDED, at(40)));
         var streams = new ArrayList<>(view.streams(at(10), at(26)));
-        streams.add(new StreamView(
-                words,
+        streams.add(new StreamTimeline(
+                text,
                 5,
-                streams.get(0).acks(),
-                streams.get(0).failures(),
-                streams.get(0).outage(),
-                streams.get(0).back()));
+                streams.get(0).acksPerSecond(),
+                streams.get(0).failuresPerSecond(),
+                streams.get(0).longestOutage(),
+                streams.get(0).recoveredAt()));
         var held = new TreeMap<String, Long>();
         held.put("A", 90L);
-        AuditFacts audit = audit(9, "a:92-100", 0.9);
+        AuditOutput audit = audit(9, "a:92-100", 0.9);
         return new DrillReport(
                 "recover",
-                words,
+                text,
                 "2.10.27",
                 "arbiter",
                 "without us",
@@ -115,19 +116,19 @@ public final class Drills {
                 20,
                 3,
                 outcome,
-                outcome.good() ? List.of() : List.of("What went wrong: " + words),
+                outcome.good() ? List.of() : List.of("What went wrong: " + text),
                 Rto.of(marks, streams).orElseThrow(),
-                Rpo.of(audit, view, List.of(new Rpo.Left(held, at(10)))),
+                Rpo.of(audit, view, List.of(new Rpo.SurvivingData(held, at(10)))),
                 marks,
-                List.of(new Applied(
+                List.of(new AppliedPlan(
                         "recover",
                         13_000,
                         420,
                         3,
                         1,
                         List.of(
-                                new Applied.StepTime("census", 210, "called"),
-                                new Applied.StepTime("await-leader", 6300, "held")))),
+                                new AppliedPlan.StepTime("census", 210, "called"),
+                                new AppliedPlan.StepTime("await-leader", 6300, "held")))),
                 List.of(
                         new Stage(
                                 "lab",
@@ -139,11 +140,11 @@ public final class Drills {
                         new Stage("detection", List.of(), 0, true, at(2.5), List.of()),
                         new Stage(
                                 "plan recover",
-                                List.of("stretchc", "plan", "recover", "--lost", "us", words),
+                                List.of("stretchc", "plan", "recover", "--lost", "us", text),
                                 outcome.good() ? 0 : 4,
                                 outcome.good(),
                                 at(0.5),
-                                List.of(words))),
+                                List.of(text))),
                 streams);
     }
 }

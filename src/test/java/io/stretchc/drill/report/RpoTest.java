@@ -21,57 +21,59 @@ class RpoTest {
 
     @Test
     void whatASurvivorHadMustNotBeLost() {
-        assertThat(rpo(3, 3, 4).promised()).isEqualTo(1);
+        assertThat(rpo(3, 3, 4).lostUnexpectedly()).isEqualTo(1);
     }
 
     @Test
     void whatWasAcknowledgedAfterTheLossMustNotBeLost() {
-        assertThat(rpo(2, 3, 5).promised()).isEqualTo(1);
+        assertThat(rpo(2, 3, 5).lostUnexpectedly()).isEqualTo(1);
     }
 
     @Test
     void aStreamThatKeptItsMajorityLosesNothing() {
-        Rpo rpo = Rpo.of(audit(4, 4, 1), view, left(new TreeMap<>()));
+        Rpo rpo = Rpo.of(audit(4, 4, 1), view, lossWith(new TreeMap<>()));
 
-        assertThat(rpo.promised()).isEqualTo(1);
+        assertThat(rpo.lostUnexpectedly()).isEqualTo(1);
     }
 
     @Test
     void lossesThatTheAuditDoesNotNameAreNotExcused() {
-        Rpo rpo = Rpo.of(audit(3, 4, 10), view, left(held(2)));
+        Rpo rpo = Rpo.of(audit(3, 4, 10), view, lossWith(survivingUpTo(2)));
 
-        assertThat(rpo.promised()).isEqualTo(8);
+        assertThat(rpo.lostUnexpectedly()).isEqualTo(8);
     }
 
     @Test
     void eachLossExcusesWhatWasAcknowledgedBeforeIt() {
-        List<Rpo.Left> losses = List.of(new Rpo.Left(held(4), at(4.5)), new Rpo.Left(held(2), at(3.5)));
+        List<Rpo.SurvivingData> losses = List.of(
+                new Rpo.SurvivingData(survivingUpTo(4), at(4.5)), new Rpo.SurvivingData(survivingUpTo(2), at(3.5)));
 
-        assertThat(Rpo.of(audit(3, 4, 2), view, losses).promised()).isEqualTo(1);
+        assertThat(Rpo.of(audit(3, 4, 2), view, losses).lostUnexpectedly()).isEqualTo(1);
     }
 
     /** A stream whose only copy was wiped begins anew at sequence 1, and so does its consumer. */
     @Test
     void aPositionMayGoBackOnlyWithItsStream() {
-        var facts = Drills.audit(0, "a:1", 0, new AuditFacts.Floor(true));
+        var facts = Drills.audit(0, "a:1", 0, new AuditOutput.Floor(true));
 
-        assertThat(Rpo.of(facts, view, left(held(0))).otherwise()).isZero();
-        assertThat(Rpo.of(facts, view, List.of()).otherwise()).isEqualTo(1);
+        assertThat(Rpo.of(facts, view, lossWith(survivingUpTo(0))).otherViolations())
+                .isZero();
+        assertThat(Rpo.of(facts, view, List.of()).otherViolations()).isEqualTo(1);
     }
 
-    private static List<Rpo.Left> left(SortedMap<String, Long> held) {
-        return List.of(new Rpo.Left(held, at(4.5)));
+    private static List<Rpo.SurvivingData> lossWith(SortedMap<String, Long> held) {
+        return List.of(new Rpo.SurvivingData(held, at(4.5)));
     }
 
     private Rpo rpo(long last, long first, long end) {
-        return Rpo.of(audit(first, end, end - first + 1), view, left(held(last)));
+        return Rpo.of(audit(first, end, end - first + 1), view, lossWith(survivingUpTo(last)));
     }
 
-    private static AuditFacts audit(long first, long last, long lost) {
+    private static AuditOutput audit(long first, long last, long lost) {
         return Drills.audit(lost, "a:" + first + "-" + last, 1.5);
     }
 
-    private static SortedMap<String, Long> held(long last) {
+    private static SortedMap<String, Long> survivingUpTo(long last) {
         var held = new TreeMap<String, Long>();
         held.put("A", last);
         return held;

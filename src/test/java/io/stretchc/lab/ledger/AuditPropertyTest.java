@@ -27,18 +27,18 @@ class AuditPropertyTest {
         var run = new Ledgers(StreamKind.LOG);
         var stored = new ArrayList<String>();
         var acked = new TreeSet<String>();
-        var open = new TreeSet<String>();
-        int n1 = 0;
-        int n2 = 0;
+        var unacknowledged = new TreeSet<String>();
+        int firstCounter = 0;
+        int secondCounter = 0;
         int messages = 1 + random.nextInt(60);
         for (int i = 0; i < messages; i++) {
             boolean first = random.nextBoolean();
             String writer = first ? "w1" : "w2";
-            int n = first ? ++n1 : ++n2;
+            int n = first ? ++firstCounter : ++secondCounter;
             run.attempt(writer, n);
             if (random.nextInt(8) == 0) {
                 run.timeout(writer, n);
-                open.add(writer + ":" + n);
+                unacknowledged.add(writer + ":" + n);
                 if (random.nextBoolean()) {
                     stored.add(writer + ":" + n);
                 }
@@ -51,17 +51,17 @@ class AuditPropertyTest {
         run.end();
 
         var lost = new TreeSet<String>();
-        for (String m : List.copyOf(stored)) {
-            if (acked.contains(m) && random.nextInt(10) == 0) {
-                stored.remove(m);
-                lost.add(m);
+        for (String message : List.copyOf(stored)) {
+            if (acked.contains(message) && random.nextInt(10) == 0) {
+                stored.remove(message);
+                lost.add(message);
             }
         }
-        var twice = new TreeSet<String>();
-        for (String m : List.copyOf(stored)) {
+        var duplicated = new TreeSet<String>();
+        for (String message : List.copyOf(stored)) {
             if (random.nextInt(15) == 0) {
-                stored.add(m);
-                twice.add(m);
+                stored.add(message);
+                duplicated.add(message);
             }
         }
         var other = new ArrayList<>(stored);
@@ -71,21 +71,21 @@ class AuditPropertyTest {
             Collections.swap(other, 0, 1);
         }
 
-        StreamAudit s = run.audit(
-                run.copy("us_1", stored.toArray(String[]::new)), run.copy("us_2", other.toArray(String[]::new)));
+        StreamAudit audit = run.audit(
+                run.replica("us_1", stored.toArray(String[]::new)), run.replica("us_2", other.toArray(String[]::new)));
 
         var found = new TreeSet<String>();
-        s.lost().values().forEach(l -> found.addAll(each(l)));
+        audit.lost().values().forEach(l -> found.addAll(each(l)));
         assertThat(found).as("lost, seed %d", seed).isEqualTo(lost);
-        assertThat(each(s.duplicated())).as("twice, seed %d", seed).isEqualTo(twice);
-        assertThat(s.divergences()).as("diverged, seed %d", seed).hasSize(diverged ? 1 : 0);
-        assertThat(s.counts().recovered() + s.counts().unknown())
+        assertThat(each(audit.duplicated())).as("twice, seed %d", seed).isEqualTo(duplicated);
+        assertThat(audit.divergences()).as("diverged, seed %d", seed).hasSize(diverged ? 1 : 0);
+        assertThat(audit.counts().recovered() + audit.counts().unknown())
                 .as("open, seed %d", seed)
-                .isEqualTo(open.size());
-        assertThat(s.counts().ok() + s.counts().unknown() + s.lostMessages())
+                .isEqualTo(unacknowledged.size());
+        assertThat(audit.counts().ok() + audit.counts().unknown() + audit.lostMessages())
                 .as("all, seed %d", seed)
                 .isEqualTo(messages);
-        assertThat(s.rpo() > 0).as("rpo, seed %d", seed).isEqualTo(!lost.isEmpty());
+        assertThat(audit.rpoNanos() > 0).as("rpo, seed %d", seed).isEqualTo(!lost.isEmpty());
     }
 
     private static Set<String> each(Intervals intervals) {

@@ -16,16 +16,18 @@ class AuditTest {
                 .end();
 
         AuditReport report = run.report(
-                run.copy("us_1", "w1:1-50", "w2:1-50"), Map.of("LOAD", 100L), run.copy("us_2", "w1:1-50", "w2:1-50"));
+                run.replica("us_1", "w1:1-50", "w2:1-50"),
+                Map.of("LOAD", 100L),
+                run.replica("us_2", "w1:1-50", "w2:1-50"));
 
         assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.KEPT);
-        StreamAudit s = report.streams().get(0);
-        assertThat(s.broken()).isFalse();
-        assertThat(s.rpo()).isZero();
-        assertThat(s.counts().ok()).isEqualTo(100);
-        assertThat(s.silence().nanos()).isEqualTo(10 * Ledgers.MILLI);
-        assertThat(s.held()).isEmpty();
-        assertThat(s.behind()).isEmpty();
+        StreamAudit audit = report.streams().get(0);
+        assertThat(audit.hasViolation()).isFalse();
+        assertThat(audit.rpoNanos()).isZero();
+        assertThat(audit.counts().ok()).isEqualTo(100);
+        assertThat(audit.longestAckGap().nanos()).isEqualTo(10 * Ledgers.NANOS_PER_MILLI);
+        assertThat(audit.lostButHeld()).isEmpty();
+        assertThat(audit.behind()).isEmpty();
     }
 
     @Test
@@ -36,32 +38,32 @@ class AuditTest {
                 .acked("w1", 11, 20)
                 .end();
 
-        StreamAudit s = run.audit(run.copy("us_1", "w1:11-20"), run.copy("emea_1", "w1:1-10", "w2:1-5"));
+        StreamAudit audit = run.audit(run.replica("us_1", "w1:11-20"), run.replica("emea_1", "w1:1-10", "w2:1-5"));
 
-        assertLost(s, Loss.PREFIX, "w1:1-10", "w2:1-5");
-        assertThat(s.lostMessages()).isEqualTo(15);
-        assertThat(s.held()).containsEntry("emea_1", 15L);
-        assertThat(s.rpo())
+        assertLost(audit, LossPosition.PREFIX, "w1:1-10", "w2:1-5");
+        assertThat(audit.lostMessages()).isEqualTo(15);
+        assertThat(audit.lostButHeld()).containsEntry("emea_1", 15L);
+        assertThat(audit.rpoNanos())
                 .as("15 messages of 10 ms, from the first one's sending")
-                .isEqualTo(141 * Ledgers.MILLI);
-        assertThat(s.divergences()).containsExactly(new Divergence("emea_1", 1, "w1:11", "w1:1", 15));
+                .isEqualTo(141 * Ledgers.NANOS_PER_MILLI);
+        assertThat(audit.divergences()).containsExactly(new Divergence("emea_1", 1, "w1:11", "w1:1", 15));
     }
 
     @Test
     void findsEverythingLostWhenTheStreamIsEmpty() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 10).end();
 
-        assertLost(run.audit(run.copy("us_1")), Loss.PREFIX, "w1:1-10");
+        assertLost(run.audit(run.replica("us_1")), LossPosition.PREFIX, "w1:1-10");
     }
 
     @Test
     void findsAHole() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 10).end();
 
-        StreamAudit s = run.audit(run.copy("us_1", "w1:1-4", "w1:6-10"));
+        StreamAudit audit = run.audit(run.replica("us_1", "w1:1-4", "w1:6-10"));
 
-        assertLost(s, Loss.MIDDLE, "w1:5");
-        assertThat(s.rpo()).isEqualTo(Ledgers.MILLI);
+        assertLost(audit, LossPosition.MIDDLE, "w1:5");
+        assertThat(audit.rpoNanos()).isEqualTo(Ledgers.NANOS_PER_MILLI);
     }
 
     @Test
@@ -69,18 +71,18 @@ class AuditTest {
         var run =
                 new Ledgers(StreamKind.LOG).acked("w1", 1, 10).acked("w2", 1, 3).end();
 
-        assertLost(run.audit(run.copy("us_1", "w1:1-8")), Loss.POSTFIX, "w1:9-10", "w2:1-3");
+        assertLost(run.audit(run.replica("us_1", "w1:1-8")), LossPosition.POSTFIX, "w1:9-10", "w2:1-3");
     }
 
     @Test
     void findsAMessageThatIsStoredTwice() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 10).end();
 
-        StreamAudit s = run.audit(run.copy("us_1", "w1:1-10", "w1:7"));
+        StreamAudit audit = run.audit(run.replica("us_1", "w1:1-10", "w1:7"));
 
-        assertThat(s.duplicated().list()).hasToString("[w1:7]");
-        assertThat(s.broken()).isTrue();
-        assertThat(s.lostMessages()).isZero();
+        assertThat(audit.duplicated().list()).hasToString("[w1:7]");
+        assertThat(audit.hasViolation()).isTrue();
+        assertThat(audit.lostMessages()).isZero();
     }
 
     @Test
@@ -88,27 +90,28 @@ class AuditTest {
         var run =
                 new Ledgers(StreamKind.LOG).acked("w1", 1, 4).acked("w2", 1, 4).end();
 
-        StreamAudit s = run.audit(
-                run.copy("us_1", "w1:1-4", "w2:1-4"),
-                run.copy("us_2", "w1:1-3", "w2:4", "w2:1-4"),
-                run.copy("us_3", "w1:1-4", "w2:1-4", "w2:1"));
+        StreamAudit audit = run.audit(
+                run.replica("us_1", "w1:1-4", "w2:1-4"),
+                run.replica("us_2", "w1:1-3", "w2:4", "w2:1-4"),
+                run.replica("us_3", "w1:1-4", "w2:1-4", "w2:1"));
 
-        assertThat(s.divergences())
+        assertThat(audit.divergences())
                 .containsExactly(
                         new Divergence("us_2", 4, "w1:4", "w2:4", 1), new Divergence("us_3", 9, "nothing", "w2:1", 1));
-        assertThat(s.broken()).isTrue();
+        assertThat(audit.hasViolation()).isTrue();
     }
 
     /** The leader was read before they arrived. */
     @Test
     void messagesThatOthersGoOnSendingAreNoDivergence() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4).end();
-        Readback later = run.copy("us_2", "w1:1-4");
+        Readback later = run.replica("us_2", "w1:1-4");
         later.add(5, "", "hello");
 
-        assertThat(run.audit(run.copy("us_1", "w1:1-4"), later).broken()).isFalse();
+        assertThat(run.audit(run.replica("us_1", "w1:1-4"), later).hasViolation())
+                .isFalse();
 
-        Readback other = run.copy("us_1", "w1:1-3");
+        Readback other = run.replica("us_1", "w1:1-3");
         other.add(4, "", "hello");
         assertThat(run.audit(other, later).divergences()).hasSize(1);
     }
@@ -117,31 +120,31 @@ class AuditTest {
     void doesNotCallACopyDivergedThatIsOnlyBehind() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 10).end();
 
-        StreamAudit s = run.audit(run.copy("us_1", "w1:1-10"), run.copy("us_2", "w1:1-6"));
+        StreamAudit audit = run.audit(run.replica("us_1", "w1:1-10"), run.replica("us_2", "w1:1-6"));
 
-        assertThat(s.behind()).containsExactly(Map.entry("us_2", 4L));
-        assertThat(s.broken()).isFalse();
+        assertThat(audit.behind()).containsExactly(Map.entry("us_2", 4L));
+        assertThat(audit.hasViolation()).isFalse();
     }
 
     @Test
     void findsAMessageThatNobodySent() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 3).end();
 
-        StreamAudit s = run.audit(run.copy("us_1", "w1:1-3", "w1:99", "w9:1"));
+        StreamAudit audit = run.audit(run.replica("us_1", "w1:1-3", "w1:99", "w9:1"));
 
-        assertThat(s.unexpected().messages()).isEqualTo(2);
-        assertThat(s.broken()).isTrue();
+        assertThat(audit.unexpected().messages()).isEqualTo(2);
+        assertThat(audit.hasViolation()).isTrue();
     }
 
     @Test
     void doesNotCallAMessageUnexpectedThatWasSentAfterTheLedgerWasCutOff() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 3);
 
-        StreamAudit s = run.audit(run.copy("us_1", "w1:1-5"));
+        StreamAudit audit = run.audit(run.replica("us_1", "w1:1-5"));
 
-        assertThat(s.unexpected().messages()).isZero();
-        assertThat(s.counts().beyond()).isEqualTo(2);
-        assertThat(s.broken()).isFalse();
+        assertThat(audit.unexpected().messages()).isZero();
+        assertThat(audit.counts().beyondLedger()).isEqualTo(2);
+        assertThat(audit.hasViolation()).isFalse();
     }
 
     @Test
@@ -150,32 +153,32 @@ class AuditTest {
         run.attempt("w1", 4).timeout("w1", 4);
         run.attempt("w1", 5).timeout("w1", 5);
         run.attempt("w1", 6);
-        run.book.add(new LedgerEntry.Refused(run.clock(), "w1", 6, "nobody listens"));
+        run.ledger.add(new LedgerEntry.Refused(run.clock(), "w1", 6, "nobody listens"));
         run.end();
 
-        StreamAudit s = run.audit(run.copy("us_1", "w1:1-4"));
+        StreamAudit audit = run.audit(run.replica("us_1", "w1:1-4"));
 
-        assertThat(s.counts().recovered()).isEqualTo(1);
-        assertThat(s.counts().unknown()).isEqualTo(1);
-        assertThat(s.counts().refused()).isEqualTo(1);
-        assertThat(s.broken()).isFalse();
+        assertThat(audit.counts().recovered()).isEqualTo(1);
+        assertThat(audit.counts().unknown()).isEqualTo(1);
+        assertThat(audit.counts().refused()).isEqualTo(1);
+        assertThat(audit.hasViolation()).isFalse();
     }
 
     @Test
     void findsAnAckFloorThatWentBack() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 9);
-        run.book.add(new LedgerEntry.Floor(1, Ledgers.STREAM, "LOAD", 5));
-        run.book.add(new LedgerEntry.Floor(2, Ledgers.STREAM, "LOAD", 3));
-        run.book.add(new LedgerEntry.Floor(3, Ledgers.STREAM, "LOAD", 9));
+        run.ledger.add(new LedgerEntry.Floor(1, Ledgers.STREAM, "LOAD", 5));
+        run.ledger.add(new LedgerEntry.Floor(2, Ledgers.STREAM, "LOAD", 3));
+        run.ledger.add(new LedgerEntry.Floor(3, Ledgers.STREAM, "LOAD", 9));
         run.end();
-        Readback copy = run.copy("us_1", "w1:1-9");
+        Readback replica = run.replica("us_1", "w1:1-9");
 
-        assertThat(run.audit(copy, Map.of("LOAD", 9L)).floorsBack())
+        assertThat(run.audit(replica, Map.of("LOAD", 9L)).floorsBack())
                 .containsExactly(new FloorBack(Ledgers.STREAM, "LOAD", 5, 3, 2));
-        assertThat(run.audit(copy, Map.of("LOAD", 9L)).broken()).isFalse();
-        assertThat(run.audit(copy, Map.of("LOAD", 4L)).floorsBack())
+        assertThat(run.audit(replica, Map.of("LOAD", 9L)).hasViolation()).isFalse();
+        assertThat(run.audit(replica, Map.of("LOAD", 4L)).floorsBack())
                 .contains(new FloorBack(Ledgers.STREAM, "LOAD", 9, 4, -1));
-        assertThat(run.audit(copy, Map.of("LOAD", 4L)).broken()).isTrue();
+        assertThat(run.audit(replica, Map.of("LOAD", 4L)).hasViolation()).isTrue();
     }
 
     @Test
@@ -188,8 +191,8 @@ class AuditTest {
                 .acked("w1", 12, 20)
                 .end();
 
-        assertThat(run.audit(run.copy("us_1", "w1:1-20")).silence())
-                .isEqualTo(new Silence(100 * Ledgers.MILLI, 3010 * Ledgers.MILLI));
+        assertThat(run.audit(run.replica("us_1", "w1:1-20")).longestAckGap())
+                .isEqualTo(new AckGap(100 * Ledgers.NANOS_PER_MILLI, 3010 * Ledgers.NANOS_PER_MILLI));
     }
 
     @Test
@@ -201,20 +204,21 @@ class AuditTest {
                 .timeout("w1", 11)
                 .end();
 
-        assertThat(run.audit(run.copy("us_1", "w1:1-10")).silence().nanos()).isEqualTo(5009 * Ledgers.MILLI);
+        assertThat(run.audit(run.replica("us_1", "w1:1-10")).longestAckGap().nanos())
+                .isEqualTo(5009 * Ledgers.NANOS_PER_MILLI);
     }
 
     @Test
     void doesNotCallOverwrittenValuesLost() throws LedgerException {
         var run = new Ledgers(StreamKind.LATEST).acked("w1", 1, 10).end();
 
-        StreamAudit kept = run.audit(run.copy("us_1", 7, "w1:7-10"));
-        assertThat(kept.broken()).isFalse();
+        StreamAudit kept = run.audit(run.replica("us_1", 7, "w1:7-10"));
+        assertThat(kept.hasViolation()).isFalse();
         assertThat(kept.counts().overwritten()).isEqualTo(6);
 
         // key 2 shows the value of 6, though 10 was acknowledged
-        StreamAudit back = run.audit(run.copy("us_1", 6, "w1:6-9"));
-        assertLost(back, Loss.POSTFIX, "w1:10");
+        StreamAudit back = run.audit(run.replica("us_1", 6, "w1:6-9"));
+        assertLost(back, LossPosition.POSTFIX, "w1:10");
     }
 
     @Test
@@ -226,71 +230,71 @@ class AuditTest {
                 .end();
 
         // 1 and 5 have the same key; 1 was stored after 5
-        StreamAudit s = run.audit(run.copy("us_1", 1, "w1:2-4", "w1:1", "w1:1"));
+        StreamAudit audit = run.audit(run.replica("us_1", 1, "w1:2-4", "w1:1", "w1:1"));
 
-        assertThat(s.lostMessages()).isZero();
-        assertThat(s.counts().overwritten()).isEqualTo(1);
+        assertThat(audit.lostMessages()).isZero();
+        assertThat(audit.counts().overwritten()).isEqualTo(1);
     }
 
     @Test
     void countsWhatAConsumerTookFromAQueueAsRead() throws LedgerException {
         var run = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
-        run.book.add(new LedgerEntry.Taken(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
-        run.book.add(new LedgerEntry.Taken(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
-        run.book.add(new LedgerEntry.Taken(9, "w1", 2, Ledgers.STREAM, "LOAD", 2));
-        run.book.add(new LedgerEntry.Taken(9, "w1", 2, Ledgers.STREAM, "LOAD", 8));
+        run.ledger.add(new LedgerEntry.Taken(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
+        run.ledger.add(new LedgerEntry.Taken(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
+        run.ledger.add(new LedgerEntry.Taken(9, "w1", 2, Ledgers.STREAM, "LOAD", 2));
+        run.ledger.add(new LedgerEntry.Taken(9, "w1", 2, Ledgers.STREAM, "LOAD", 8));
         run.end();
 
-        StreamAudit s = run.audit(run.copy("us_1", 4, "w1:4"));
+        StreamAudit audit = run.audit(run.replica("us_1", 4, "w1:4"));
 
-        assertLost(s, Loss.MIDDLE, "w1:3");
-        assertThat(s.counts().taken()).isEqualTo(2);
-        assertThat(s.duplicated().list()).as("delivered at two sequences").hasToString("[w1:2]");
+        assertLost(audit, LossPosition.MIDDLE, "w1:3");
+        assertThat(audit.counts().consumed()).isEqualTo(2);
+        assertThat(audit.duplicated().list()).as("delivered at two sequences").hasToString("[w1:2]");
     }
 
     @Test
     void callsNothingLostThatWasReplacedOrTakenAfterTheLedgerWasCutOff() throws LedgerException {
         var values = new Ledgers(StreamKind.LATEST).acked("w1", 1, 10);
-        StreamAudit latest = values.audit(values.copy("us_1", 13, "w1:13-16"));
+        StreamAudit latest = values.audit(values.replica("us_1", 13, "w1:13-16"));
         assertThat(latest.lostMessages()).isZero();
         assertThat(latest.counts().overwritten()).isEqualTo(10);
-        assertThat(latest.counts().beyond()).isEqualTo(4);
+        assertThat(latest.counts().beyondLedger()).isEqualTo(4);
 
         var queue = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
-        AuditReport report = queue.report(queue.copy("us_1", 9, "w1:9"), Map.of("LOAD", 8L));
-        assertThat(report.lost()).isZero();
-        assertThat(report.untold()).isEqualTo(4);
+        AuditReport report = queue.report(queue.replica("us_1", 9, "w1:9"), Map.of("LOAD", 8L));
+        assertThat(report.lostMessages()).isZero();
+        assertThat(report.undeterminedMessages()).isEqualTo(4);
     }
 
     @Test
     void provesALossInSpiteOfACutOff() throws LedgerException {
         var values = new Ledgers(StreamKind.LATEST).acked("w1", 1, 10);
-        assertLost(values.audit(values.copy("us_1", 6, "w1:6-9")), Loss.POSTFIX, "w1:10");
+        assertLost(values.audit(values.replica("us_1", 6, "w1:6-9")), LossPosition.POSTFIX, "w1:10");
 
         var log = new Ledgers(StreamKind.LOG).acked("w1", 1, 10);
-        assertLost(log.audit(log.copy("us_1", 3, "w1:3-12")), Loss.PREFIX, "w1:1-2");
+        assertLost(log.audit(log.replica("us_1", 3, "w1:3-12")), LossPosition.PREFIX, "w1:1-2");
 
         var queue = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
-        assertLost(queue.audit(Readback.gone(queue.book)), Loss.PREFIX, "w1:1-4");
+        assertLost(queue.audit(Readback.ofDeletedStream(queue.ledger)), LossPosition.PREFIX, "w1:1-4");
     }
 
     @Test
     void doesNotCallValuesLostThatSomebodyElseReplaced() throws LedgerException {
         var run = new Ledgers(StreamKind.LATEST).acked("w1", 1, 8).end();
-        Readback copy = run.copy("us_1", 5, "w1:5-6");
-        copy.add(9, "$KV.LOAD.w1-3", new Payload("run2", "w1", 3).text());
-        copy.add(10, "$KV.LOAD.w1-0", "by hand");
+        Readback replica = run.replica("us_1", 5, "w1:5-6");
+        replica.add(9, "$KV.LOAD.w1-3", new Payload("run2", "w1", 3).text());
+        replica.add(10, "$KV.LOAD.w1-0", "by hand");
 
-        StreamAudit replaced = run.audit(copy);
+        StreamAudit replaced = run.audit(replica);
         assertThat(replaced.lostMessages()).isZero();
         assertThat(replaced.counts().overwritten()).isEqualTo(6);
 
-        Readback other = run.copy("us_1", 5, "w1:5-6");
+        Readback other = run.replica("us_1", 5, "w1:5-6");
         other.add(9, "$KV.LOAD.w1-3", new Payload("run2", "w1", 3).text());
         other.add(10, "$KV.LOAD.w2-0", new Payload("run2", "w2", 4).text());
         assertThat(run.audit(other).lostMessages()).as("4 and 8, of the key 0").isEqualTo(2);
 
-        Readback older = new Readback(run.book, "us_1");
+        Readback older = new Readback(run.ledger, "us_1");
         older.add(1, "$KV.LOAD.w1-0", "of a log that began anew");
         assertThat(run.audit(older).lostMessages()).isEqualTo(8);
     }
@@ -298,34 +302,34 @@ class AuditTest {
     @Test
     void doesNotCallLostWhatIsTakenFromAQueueAfterTheLoad() throws LedgerException {
         var run = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
-        run.book.add(new LedgerEntry.Floor(9, Ledgers.STREAM, "LOAD", 2));
+        run.ledger.add(new LedgerEntry.Floor(9, Ledgers.STREAM, "LOAD", 2));
         run.end();
 
-        StreamAudit s = run.audit(run.copy("us_1", 9, "w2:9"), Map.of("LOAD", 3L));
+        StreamAudit audit = run.audit(run.replica("us_1", 9, "w2:9"), Map.of("LOAD", 3L));
 
-        assertThat(s.counts().untold()).isEqualTo(1);
-        assertThat(s.lostMessages()).isEqualTo(3);
+        assertThat(audit.counts().undetermined()).isEqualTo(1);
+        assertThat(audit.lostMessages()).isEqualTo(3);
     }
 
     @Test
     void saysWhenNothingOfTheLoadIsHere() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4).end();
 
-        AuditReport gone = run.report(Readback.gone(run.book), Map.of());
-        assertThat(gone.nothingHere()).isTrue();
+        AuditReport gone = run.report(Readback.ofDeletedStream(run.ledger), Map.of());
+        assertThat(gone.isLoadAbsent()).isTrue();
         assertThat(gone.elsewhere("OTHER")).isTrue();
         assertThat(gone.elsewhere("STRETCH")).isFalse();
         assertThat(gone.elsewhere("")).isFalse();
 
-        AuditReport here = run.report(run.copy("us_1", "w1:4"), Map.of());
-        assertThat(here.nothingHere()).isFalse();
+        AuditReport here = run.report(run.replica("us_1", "w1:4"), Map.of());
+        assertThat(here.isLoadAbsent()).isFalse();
         assertThat(here.elsewhere("OTHER"))
                 .as("reached by way of another cluster")
                 .isFalse();
-        assertThat(run.report(run.copy("us_1"), Map.of(), run.copy("us_2", "w1:1-4"))
-                        .nothingHere())
+        assertThat(run.report(run.replica("us_1"), Map.of(), run.replica("us_2", "w1:1-4"))
+                        .isLoadAbsent())
                 .isFalse();
-        assertThat(run.report(null, Map.of()).nothingHere())
+        assertThat(run.report(null, Map.of()).isLoadAbsent())
                 .as("not even a leader")
                 .isFalse();
     }
@@ -334,12 +338,12 @@ class AuditTest {
     void doesNotCallLostWhatLimitsMayHaveDropped() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG, true).acked("w1", 1, 10).end();
 
-        StreamAudit s = run.audit(run.copy("us_1", 4, "w1:4-8", "w1:10"));
-        assertThat(s.counts().untold()).isEqualTo(3);
-        assertLost(s, Loss.MIDDLE, "w1:9");
+        StreamAudit audit = run.audit(run.replica("us_1", 4, "w1:4-8", "w1:10"));
+        assertThat(audit.counts().undetermined()).isEqualTo(3);
+        assertLost(audit, LossPosition.MIDDLE, "w1:9");
 
-        assertThat(run.audit(run.copy("us_1")).counts().untold()).isEqualTo(10);
-        assertLost(run.audit(run.copy("us_1", "w1:4-10")), Loss.PREFIX, "w1:1-3");
+        assertThat(run.audit(run.replica("us_1")).counts().undetermined()).isEqualTo(10);
+        assertLost(run.audit(run.replica("us_1", "w1:4-10")), LossPosition.PREFIX, "w1:1-3");
     }
 
     @Test
@@ -348,7 +352,7 @@ class AuditTest {
 
         AuditReport report = run.report(null, Map.of());
 
-        assertThat(report.lost()).isZero();
+        assertThat(report.lostMessages()).isZero();
         assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.OPEN);
     }
 
@@ -356,22 +360,22 @@ class AuditTest {
     void refusesALedgerThatContradictsItself() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4);
 
-        assertThatThrownBy(() -> run.book.add(new LedgerEntry.Attempt(1, "w1", 6)))
+        assertThatThrownBy(() -> run.ledger.add(new LedgerEntry.Attempt(1, "w1", 6)))
                 .isInstanceOf(LedgerException.class)
                 .hasMessageContaining("has no message 6 yet");
-        assertThatThrownBy(() -> run.book.add(new LedgerEntry.Ack(1, "w7", 1, Ledgers.STREAM, 1, false)))
+        assertThatThrownBy(() -> run.ledger.add(new LedgerEntry.Ack(1, "w7", 1, Ledgers.STREAM, 1, false)))
                 .hasMessageContaining("no writer w7");
-        assertThatThrownBy(() -> run.book.add(new LedgerEntry.Ack(1, "w1", 1, "OTHER", 1, false)))
+        assertThatThrownBy(() -> run.ledger.add(new LedgerEntry.Ack(1, "w1", 1, "OTHER", 1, false)))
                 .hasMessageContaining("does not send to the stream OTHER");
     }
 
-    private static void assertLost(StreamAudit s, Loss where, String... intervals) {
-        for (Loss loss : Loss.values()) {
-            assertThat(s.lost().get(loss))
+    private static void assertLost(StreamAudit audit, LossPosition where, String... intervals) {
+        for (LossPosition loss : LossPosition.values()) {
+            assertThat(audit.lost().get(loss))
                     .as("lost %s", loss)
                     .extracting(l -> l == null ? "" : l.list().toString())
                     .isEqualTo(loss == where ? java.util.List.of(intervals).toString() : "[]");
         }
-        assertThat(s.broken()).isTrue();
+        assertThat(audit.hasViolation()).isTrue();
     }
 }

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A made-up run with one stream and two writers, a message every ten milliseconds, each acknowledged a millisecond later. */
 final class Ledgers {
-    static final long MILLI = 1_000_000;
+    static final long NANOS_PER_MILLI = 1_000_000;
     static final String STREAM = "LOAD_R3";
 
-    final LedgerIndex book;
+    final LedgerIndex ledger;
     final List<Long> order = new ArrayList<>();
     private long clock;
     private long sequence;
@@ -22,7 +22,7 @@ final class Ledgers {
     }
 
     Ledgers(StreamKind kind, boolean limited) throws LedgerException {
-        book = new LedgerIndex(header(kind, limited));
+        ledger = new LedgerIndex(header(kind, limited));
     }
 
     private static Header header(StreamKind kind, boolean limited) {
@@ -37,37 +37,37 @@ final class Ledgers {
 
     /** Sends messages of a writer that are all acknowledged. */
     Ledgers acked(String writer, int from, int to) throws LedgerException {
-        for (int n = from; n <= to; n++) {
-            attempt(writer, n);
-            ack(writer, n);
+        for (int counter = from; counter <= to; counter++) {
+            attempt(writer, counter);
+            ack(writer, counter);
         }
         return this;
     }
 
-    Ledgers attempt(String writer, int n) throws LedgerException {
-        clock += 9 * MILLI;
-        book.add(new LedgerEntry.Attempt(clock, writer, n));
+    Ledgers attempt(String writer, int counter) throws LedgerException {
+        clock += 9 * NANOS_PER_MILLI;
+        ledger.add(new LedgerEntry.Attempt(clock, writer, counter));
         return this;
     }
 
-    Ledgers ack(String writer, int n) throws LedgerException {
-        clock += MILLI;
-        book.add(new LedgerEntry.Ack(clock, writer, n, STREAM, ++sequence, false));
+    Ledgers ack(String writer, int counter) throws LedgerException {
+        clock += NANOS_PER_MILLI;
+        ledger.add(new LedgerEntry.Ack(clock, writer, counter, STREAM, ++sequence, false));
         return this;
     }
 
-    Ledgers timeout(String writer, int n) throws LedgerException {
-        book.add(new LedgerEntry.Timeout(clock, writer, n));
+    Ledgers timeout(String writer, int counter) throws LedgerException {
+        ledger.add(new LedgerEntry.Timeout(clock, writer, counter));
         return this;
     }
 
     Ledgers pause(long millis) {
-        clock += millis * MILLI;
+        clock += millis * NANOS_PER_MILLI;
         return this;
     }
 
     Ledgers end() throws LedgerException {
-        book.add(new LedgerEntry.End(clock));
+        ledger.add(new LedgerEntry.End(clock));
         return this;
     }
 
@@ -75,22 +75,22 @@ final class Ledgers {
         return clock;
     }
 
-    Readback copy(String server, String... messages) {
-        return copy(server, 1, messages);
+    Readback replica(String server, String... messages) {
+        return replica(server, 1, messages);
     }
 
     /** A copy of messages such as {@code w1:7} or {@code w1:1-9}, with sequences from one on. */
-    Readback copy(String server, long first, String... messages) {
-        var copy = new Readback(book, server);
-        long seq = first;
-        for (String m : messages) {
-            String[] parts = m.split("[:-]", -1);
+    Readback replica(String server, long first, String... messages) {
+        var content = new Readback(ledger, server);
+        long nextSequence = first;
+        for (String range : messages) {
+            String[] parts = range.split("[:-]", -1);
             int to = Integer.parseInt(parts[parts.length - 1]);
-            for (int n = Integer.parseInt(parts[1]); n <= to; n++) {
-                copy.add(seq++, "", new Payload("run1", parts[0], n).text());
+            for (int counter = Integer.parseInt(parts[1]); counter <= to; counter++) {
+                content.add(nextSequence++, "", new Payload("run1", parts[0], counter).text());
             }
         }
-        return copy;
+        return content;
     }
 
     StreamAudit audit(@Nullable Readback leader, Readback... others) {
@@ -103,7 +103,7 @@ final class Ledgers {
 
     AuditReport report(@Nullable Readback leader, Map<String, Long> floors, Readback... others) {
         return Audit.of(
-                book,
+                ledger,
                 List.of(new StreamCopies(STREAM, leader, List.of(others), new TreeMap<>(), new TreeMap<>(floors))));
     }
 }

@@ -3,8 +3,8 @@ package io.stretchc.lab.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.lab.ledger.Header;
-import io.stretchc.lab.ledger.Journal;
 import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerSink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class LoadConsumerTest {
-    private static final Journal NOWHERE = new Journal() {
+    private static final LedgerSink NOWHERE = new LedgerSink() {
         @Override
         public void begin(Header header) {}
 
@@ -25,29 +25,37 @@ class LoadConsumerTest {
     @Test
     void aServerThatRefusesAtOnceIsNotAskedInALoop() {
         var now = new AtomicLong();
-        var asked = new ArrayList<Long>();
+        var fetchTimes = new ArrayList<Long>();
         var finishing = new AtomicBoolean(true);
         var consumer = new LoadConsumer(
-                "r", "S", "C", refusing(now, asked), NOWHERE, now::get, now::addAndGet, finishing, new AtomicBoolean());
+                "r",
+                "S",
+                "C",
+                refusing(now, fetchTimes),
+                NOWHERE,
+                now::get,
+                now::addAndGet,
+                finishing,
+                new AtomicBoolean());
 
         consumer.run();
 
-        assertThat(asked).containsExactly(0L, 500_000_000L, 1_000_000_000L);
+        assertThat(fetchTimes).containsExactly(0L, 500_000_000L, 1_000_000_000L);
     }
 
-    private static LoadTransport.Tap refusing(AtomicLong now, List<Long> asked) {
-        return new LoadTransport.Tap() {
+    private static LoadTransport.Subscription refusing(AtomicLong now, List<Long> fetchTimes) {
+        return new LoadTransport.Subscription() {
             @Override
-            public List<LoadTransport.Taken> take(int most, Duration patience) {
-                asked.add(now.get());
+            public List<LoadTransport.Delivery> fetch(int maxMessages, Duration timeout) {
+                fetchTimes.add(now.get());
                 return List.of();
             }
 
             @Override
-            public void acknowledge(LoadTransport.Taken message) {}
+            public void acknowledge(LoadTransport.Delivery message) {}
 
             @Override
-            public OptionalLong floor() {
+            public OptionalLong ackFloor() {
                 return OptionalLong.empty();
             }
         };

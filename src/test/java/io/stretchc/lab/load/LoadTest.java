@@ -7,8 +7,8 @@ import io.stretchc.lab.codec.LedgerCodec;
 import io.stretchc.lab.ledger.Audit;
 import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.Counted;
-import io.stretchc.lab.ledger.Journal;
 import io.stretchc.lab.ledger.LedgerIndex;
+import io.stretchc.lab.ledger.LedgerSink;
 import io.stretchc.lab.ledger.Readback;
 import io.stretchc.lab.ledger.StreamCopies;
 import io.stretchc.lab.ledger.StreamKind;
@@ -38,36 +38,36 @@ class LoadTest {
 
     @Test
     void repeatsWhatIsNotAcknowledgedUntilItIs() throws Exception {
-        var wire = new ScriptedTransport(
+        var transport = new ScriptedTransport(
                 StreamKind.LOG,
                 n -> n % 5 == 0
                         ? Reply.REFUSED
-                        : n % 7 == 0 ? Reply.STORED_AND_SILENT : n % 11 == 0 ? Reply.SILENT : Reply.STORED);
+                        : n % 7 == 0 ? Reply.STORED_WITHOUT_RESPONSE : n % 11 == 0 ? Reply.NO_RESPONSE : Reply.STORED);
 
-        AuditReport report = run(wire, StreamKind.LOG, LENGTH, LONG);
+        AuditReport report = run(transport, StreamKind.LOG, LENGTH, LONG);
 
-        var s = report.streams().get(0);
+        var audit = report.streams().get(0);
         assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.KEPT);
-        assertThat(s.counts().messages()).isGreaterThan(50);
-        assertThat(s.counts().acked()).isEqualTo(s.counts().messages());
-        assertThat(s.counts().attempts()).isGreaterThan(s.counts().messages());
-        assertThat(s.counts().refusals()).isPositive();
-        assertThat(s.counts().timeouts()).isPositive();
-        assertThat(report.moves()).extracting(m -> m.server()).containsExactly("emea_1", "us_1");
+        assertThat(audit.counts().messages()).isGreaterThan(50);
+        assertThat(audit.counts().acked()).isEqualTo(audit.counts().messages());
+        assertThat(audit.counts().attempts()).isGreaterThan(audit.counts().messages());
+        assertThat(audit.counts().refusals()).isPositive();
+        assertThat(audit.counts().timeouts()).isPositive();
+        assertThat(report.connections()).extracting(m -> m.server()).containsExactly("emea_1", "us_1");
     }
 
     @Test
     void neverHasTwoMessagesOfOneKeyOpen() throws Exception {
-        var wire = new ScriptedTransport(StreamKind.LATEST, n -> n % 3 == 0 ? Reply.REFUSED : Reply.STORED);
+        var transport = new ScriptedTransport(StreamKind.LATEST, n -> n % 3 == 0 ? Reply.REFUSED : Reply.STORED);
 
-        run(wire, StreamKind.LATEST, LENGTH, LONG);
+        run(transport, StreamKind.LATEST, LENGTH, LONG);
 
         var last = new TreeMap<String, Long>();
-        for (int i = 0; i < wire.stored().size(); i++) {
-            long counter = Long.parseLong(wire.stored().get(i).replaceFirst(".* ", ""));
-            Long before = last.put(wire.subjects().get(i), counter);
+        for (int i = 0; i < transport.stored().size(); i++) {
+            long counter = Long.parseLong(transport.stored().get(i).replaceFirst(".* ", ""));
+            Long before = last.put(transport.subjects().get(i), counter);
             assertThat(before == null || before < counter)
-                    .as("%s: %s before %s", wire.subjects().get(i), before, counter)
+                    .as("%s: %s before %s", transport.subjects().get(i), before, counter)
                     .isTrue();
         }
         assertThat(last).hasSizeGreaterThan(16);
@@ -75,15 +75,15 @@ class LoadTest {
 
     @Test
     void doesNotFloodAStreamThatAnswersNothing() throws Exception {
-        var wire = new ScriptedTransport(StreamKind.LOG, n -> Reply.REFUSED);
+        var transport = new ScriptedTransport(StreamKind.LOG, n -> Reply.REFUSED);
 
-        AuditReport report = run(wire, StreamKind.LOG, LENGTH, Duration.ofSeconds(1));
+        AuditReport report = run(transport, StreamKind.LOG, LENGTH, Duration.ofSeconds(1));
 
-        var s = report.streams().get(0);
-        assertThat(s.counts().messages())
+        var audit = report.streams().get(0);
+        assertThat(audit.counts().messages())
                 .as("64 open messages of each of two writers")
                 .isEqualTo(128);
-        assertThat(s.counts().refused()).isEqualTo(128);
+        assertThat(audit.counts().refused()).isEqualTo(128);
         assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.KEPT);
     }
 
@@ -129,25 +129,28 @@ class LoadTest {
         }
     }
 
-    private AuditReport run(ScriptedTransport wire, StreamKind kind, Duration length, Duration drain) throws Exception {
+    private AuditReport run(ScriptedTransport transport, StreamKind kind, Duration length, Duration drain)
+            throws Exception {
         Path file = home.resolve("ledger.jsonl");
         try (var ledger = LedgerFile.create(file)) {
-            load(wire, ledger, kind, length, drain).run(p -> ledger.flush());
+            load(transport, ledger, kind, length, drain).run(p -> ledger.flush());
         }
         try (InputStream in = Files.newInputStream(file)) {
             LedgerIndex book = new LedgerCodec().read(in);
             assertThat(book.ended()).isTrue();
-            var copy = new Readback(book, "us_1");
-            List<String> stored = wire.stored();
+            var replica = new Readback(book, "us_1");
+            List<String> stored = transport.stored();
             for (int i = 0; i < stored.size(); i++) {
-                copy.add(i + 1L, "", stored.get(i));
+                replica.add(i + 1L, "", stored.get(i));
             }
-            return Audit.of(book, List.of(new StreamCopies("LOAD", copy, List.of(), new TreeMap<>(), new TreeMap<>())));
+            return Audit.of(
+                    book, List.of(new StreamCopies("LOAD", replica, List.of(), new TreeMap<>(), new TreeMap<>())));
         }
     }
 
-    private static Load load(ScriptedTransport wire, Journal ledger, StreamKind kind, Duration length, Duration drain) {
-        var plan = new LoadPlan(
+    private static Load load(
+            ScriptedTransport transport, LedgerSink ledger, StreamKind kind, Duration length, Duration drain) {
+        var settings = new LoadPlan(
                 "run1",
                 "acc1",
                 List.of(new LoadSite("emea", List.of()), new LoadSite("us", List.of())),
@@ -158,6 +161,6 @@ class LoadTest {
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(60),
                 drain);
-        return new Load(plan, wire, ledger, System::nanoTime, () -> Instant.parse("2026-01-31T12:00:00Z"));
+        return new Load(settings, transport, ledger, System::nanoTime, () -> Instant.parse("2026-01-31T12:00:00Z"));
     }
 }

@@ -18,25 +18,25 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ScriptedTransport implements LoadTransport {
     /** Decides what the nth sending to the stream is answered with. */
     interface Script {
-        Reply to(int sending);
+        Reply to(int publishNumber);
     }
 
     /** Ways to answer. */
     enum Reply {
         STORED,
-        STORED_AND_SILENT,
+        STORED_WITHOUT_RESPONSE,
         REFUSED,
-        SILENT
+        NO_RESPONSE
     }
 
     private final Script script;
     private final StreamKind kind;
     private final List<String> stored = new ArrayList<>();
     private final List<String> subjects = new ArrayList<>();
-    private final Map<String, Long> known = new HashMap<>();
-    private int sendings;
-    private final AtomicLong given = new AtomicLong();
-    private final BlockingQueue<Taken> waiting = new LinkedBlockingQueue<>();
+    private final Map<String, Long> sequencesByMessageId = new HashMap<>();
+    private int publishCount;
+    private final AtomicLong deliveredCount = new AtomicLong();
+    private final BlockingQueue<Delivery> undelivered = new LinkedBlockingQueue<>();
 
     ScriptedTransport(StreamKind kind, Script script) {
         this.kind = kind;
@@ -57,60 +57,60 @@ final class ScriptedTransport implements LoadTransport {
     }
 
     @Override
-    public Found ensure(StreamSetup setup) {
-        return new Found(kind, 3, false, Duration.ofMinutes(2), "load.*");
+    public TargetStream ensureStream(StreamSetup setup) {
+        return new TargetStream(kind, 3, false, Duration.ofMinutes(2), "load.*");
     }
 
     @Override
-    public Line line(LoadSite site, Watcher watcher) {
-        watcher.connected(site.name() + "_1", true);
+    public Publisher openPublisher(LoadSite site, ConnectionListener listener) {
+        listener.connected(site.name() + "_1", true);
         return this::send;
     }
 
-    private synchronized CompletionStage<Answer> send(
-            String stream, String subject, String messageId, String text, Duration patience) {
-        Reply reply = script.to(++sendings);
+    private synchronized CompletionStage<PublishResult> send(
+            String stream, String subject, String messageId, String text, Duration timeout) {
+        Reply reply = script.to(++publishCount);
         if (reply == Reply.REFUSED) {
-            return CompletableFuture.completedFuture(new Answer.Refused("nobody listens (503)"));
+            return CompletableFuture.completedFuture(new PublishResult.Refused("nobody listens (503)"));
         }
-        boolean duplicate = known.containsKey(messageId);
-        if (reply != Reply.SILENT && !duplicate) {
+        boolean duplicate = sequencesByMessageId.containsKey(messageId);
+        if (reply != Reply.NO_RESPONSE && !duplicate) {
             stored.add(text);
             subjects.add(subject);
-            known.put(messageId, (long) stored.size());
-            waiting.add(new Taken(stored.size(), text, ""));
+            sequencesByMessageId.put(messageId, (long) stored.size());
+            undelivered.add(new Delivery(stored.size(), text, ""));
         }
         return CompletableFuture.completedFuture(
                 reply == Reply.STORED
-                        ? new Answer.Stored(stream, known.getOrDefault(messageId, 0L), duplicate)
-                        : new Answer.Silent());
+                        ? new PublishResult.Stored(stream, sequencesByMessageId.getOrDefault(messageId, 0L), duplicate)
+                        : new PublishResult.NoResponse());
     }
 
     @Override
-    public Tap tap(String stream, String consumer) {
-        return new Tap() {
+    public Subscription subscribe(String stream, String consumer) {
+        return new Subscription() {
             @Override
-            public List<Taken> take(int most, Duration patience) {
-                var taken = new ArrayList<Taken>();
+            public List<Delivery> fetch(int maxMessages, Duration timeout) {
+                var deliveries = new ArrayList<Delivery>();
                 try {
-                    Taken first = waiting.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
+                    Delivery first = undelivered.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
                     if (first != null) {
-                        taken.add(first);
-                        waiting.drainTo(taken, most - 1);
+                        deliveries.add(first);
+                        undelivered.drainTo(deliveries, maxMessages - 1);
                     }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
-                given.addAndGet(taken.size());
-                return taken;
+                deliveredCount.addAndGet(deliveries.size());
+                return deliveries;
             }
 
             @Override
-            public void acknowledge(Taken message) {}
+            public void acknowledge(Delivery message) {}
 
             @Override
-            public OptionalLong floor() {
-                return OptionalLong.of(given.get());
+            public OptionalLong ackFloor() {
+                return OptionalLong.of(deliveredCount.get());
             }
         };
     }

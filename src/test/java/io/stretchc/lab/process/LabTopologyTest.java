@@ -36,7 +36,7 @@ class LabTopologyTest {
     }
 
     private static ResolvedTopology lab(ResolvedTopology topology) throws LocalServerException {
-        return LabTopology.of(topology, Layout.from(20_000, topology.clusters()), STORES, "UKEY");
+        return LabTopology.of(topology, Layout.withPortsFrom(20_000, topology.clusters()), STORES, "UKEY");
     }
 
     @ParameterizedTest
@@ -79,9 +79,9 @@ class LabTopologyTest {
                 t -> List.of(),
                 new LabPlan.Secrets("p", new LabPlan.Key("s", "k")));
 
-        LabState state = plan.made(Path.of("/lab"), "p", "k", null).state();
+        LabState state = plan.compile(Path.of("/lab"), "p", "k", null).state();
         ResolvedTopology changed =
-                LabTopology.of(after, Layout.changed(state, after.clusters()), Path.of("/lab/stores"), "k");
+                LabTopology.of(after, Layout.afterChange(state, after.clusters()), Path.of("/lab/stores"), "k");
 
         LocalServer replaced = named(state, "us_1");
         LocalServer replacement = named(state, "us_1.1");
@@ -110,9 +110,11 @@ class LabTopologyTest {
 
         assertThat(lab(here).backbone().gateway()).isEqualTo(here.backbone().gateway());
         assertThat(lab(elsewhere).backbone().gateway()).isNull();
-        assertThat(LabTopology.leftOut(here, false)).noneMatch(note -> note.startsWith("Gateways"));
-        assertThat(LabTopology.leftOut(here, true)).anyMatch(note -> note.startsWith("Gateways are left out"));
-        assertThat(LabTopology.leftOut(elsewhere, false)).anyMatch(note -> note.startsWith("Gateways are left out"));
+        assertThat(LabTopology.describeOmissions(here, false)).noneMatch(note -> note.startsWith("Gateways"));
+        assertThat(LabTopology.describeOmissions(here, true))
+                .anyMatch(note -> note.startsWith("Gateways are left out"));
+        assertThat(LabTopology.describeOmissions(elsewhere, false))
+                .anyMatch(note -> note.startsWith("Gateways are left out"));
     }
 
     @Test
@@ -120,7 +122,8 @@ class LabTopologyTest {
         ResolvedTopology topology = Topologies.resolve(
                 Topologies.STRETCH.replace("defaults:\n", "defaults:\n  extra: { mqtt: { port: 1883 } }\n"));
 
-        assertThat(LabTopology.leftOut(topology, false)).anyMatch(note -> note.startsWith("MQTT is left out"));
+        assertThat(LabTopology.describeOmissions(topology, false))
+                .anyMatch(note -> note.startsWith("MQTT is left out"));
         assertThat(new ConfigCompiler(Topologies.templates())
                         .compile(lab(topology)).stream().map(ConfigFile::text))
                 .noneMatch(t -> t.contains("mqtt"));

@@ -52,29 +52,31 @@ class AuditRenderingTest {
                 "",
                 List.of(new Header.Stream("LOAD_R3", StreamKind.LOG, 3, 0, "LOAD", false)),
                 List.of(new Header.Writer("w1", "us", "LOAD_R3")));
-        var book = new LedgerIndex(header);
+        var ledger = new LedgerIndex(header);
         for (int n = 1; n <= 2; n++) {
-            book.add(new LedgerEntry.Attempt(n, "w1", n));
-            book.add(new LedgerEntry.Refused(n, "w1", n, "nobody listens (503)"));
-            book.add(new LedgerEntry.Attempt(n, "w1", n));
-            book.add(new LedgerEntry.Ack(n, "w1", n, "LOAD_R3", n, false));
+            ledger.add(new LedgerEntry.Attempt(n, "w1", n));
+            ledger.add(new LedgerEntry.Refused(n, "w1", n, "nobody listens (503)"));
+            ledger.add(new LedgerEntry.Attempt(n, "w1", n));
+            ledger.add(new LedgerEntry.Ack(n, "w1", n, "LOAD_R3", n, false));
         }
-        book.add(new LedgerEntry.Floor(3, "LOAD_R3", "LOAD", 2));
-        book.add(new LedgerEntry.End(4));
+        ledger.add(new LedgerEntry.Floor(3, "LOAD_R3", "LOAD", 2));
+        ledger.add(new LedgerEntry.End(4));
 
-        assertThat(AuditText.of(report(book, copy(book, "us_1", 1, 2, 2, 9), copy(book, "us_2", 2, 1), 1), Screen.FILE))
+        assertThat(AuditText.of(
+                        report(ledger, replica(ledger, "us_1", 1, 2, 2, 9), replica(ledger, "us_2", 2, 1), 1),
+                        Screen.FILE))
                 .startsWith("0 acknowledged messages are lost, but a promise was broken: 1 message stored twice,"
                         + " 1 replica differs from its leader, 1 ack floor went back,"
                         + " 1 message unknown to the ledger.\n")
                 .contains("LOAD_R3  2     2      2     0     1      0          0        2");
-        assertThat(AuditText.of(report(book, copy(book, "us_1"), copy(book, "us_2"), 2), Screen.FILE))
+        assertThat(AuditText.of(report(ledger, replica(ledger, "us_1"), replica(ledger, "us_2"), 2), Screen.FILE))
                 .startsWith("No message of the load `run1` is in any of its streams: perhaps this is another"
                         + " cluster or account.\n2 acknowledged messages are lost; a promise was broken.\n");
     }
 
-    private static AuditReport report(LedgerIndex book, Readback leader, Readback other, long floor) {
+    private static AuditReport report(LedgerIndex ledger, Readback leader, Readback other, long floor) {
         return Audit.of(
-                book,
+                ledger,
                 List.of(new StreamCopies(
                         "LOAD_R3", leader, List.of(other), new TreeMap<>(), new TreeMap<>(Map.of("LOAD", floor)))));
     }
@@ -107,32 +109,32 @@ class AuditRenderingTest {
                 "",
                 List.of(new Header.Stream("LOAD_R3", StreamKind.LOG, 3, 0, "LOAD", false)),
                 List.of(new Header.Writer("w1", "us", "LOAD_R3")));
-        var book = new LedgerIndex(header);
-        book.add(new LedgerEntry.Moved(1, "us", "emea_1", false));
+        var ledger = new LedgerIndex(header);
+        ledger.add(new LedgerEntry.Moved(1, "us", "emea_1", false));
         long second = 1_000_000_000;
         for (int n = 1; n <= 6; n++) {
-            book.add(new LedgerEntry.Attempt(n * second, "w1", n));
-            book.add(new LedgerEntry.Ack(n * second + second / 10, "w1", n, "LOAD_R3", n, false));
+            ledger.add(new LedgerEntry.Attempt(n * second, "w1", n));
+            ledger.add(new LedgerEntry.Ack(n * second + second / 10, "w1", n, "LOAD_R3", n, false));
         }
-        book.add(new LedgerEntry.Attempt(7 * second, "w1", 7));
-        book.add(new LedgerEntry.Timeout(9 * second, "w1", 7));
-        book.add(new LedgerEntry.Floor(9 * second, "LOAD_R3", "LOAD", 6));
-        book.add(new LedgerEntry.End(9 * second));
+        ledger.add(new LedgerEntry.Attempt(7 * second, "w1", 7));
+        ledger.add(new LedgerEntry.Timeout(9 * second, "w1", 7));
+        ledger.add(new LedgerEntry.Floor(9 * second, "LOAD_R3", "LOAD", 6));
+        ledger.add(new LedgerEntry.End(9 * second));
         return Audit.of(
-                book,
+                ledger,
                 List.of(new StreamCopies(
                         "LOAD_R3",
-                        copy(book, "us_1", 4, 6, 7),
-                        List.of(copy(book, "emea_1", 1, 2, 3, 4, 5, 6)),
+                        replica(ledger, "us_1", 4, 6, 7),
+                        List.of(replica(ledger, "emea_1", 1, 2, 3, 4, 5, 6)),
                         new TreeMap<>(Map.of("us_2", "offline")),
                         new TreeMap<>(Map.of("LOAD", 3L)))));
     }
 
-    private static Readback copy(LedgerIndex book, String server, int... messages) {
-        var copy = new Readback(book, server);
+    private static Readback replica(LedgerIndex ledger, String server, int... messages) {
+        var content = new Readback(ledger, server);
         for (int i = 0; i < messages.length; i++) {
-            copy.add(i + 1L, "", new Payload("run1", "w1", messages[i]).text());
+            content.add(i + 1L, "", new Payload("run1", "w1", messages[i]).text());
         }
-        return copy;
+        return content;
     }
 }

@@ -1,0 +1,168 @@
+package io.stretchc.backups.codec;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.backups.manifest.BackupManifest.Consumer;
+import io.stretchc.backups.manifest.BackupManifest.Position;
+import io.stretchc.backups.manifest.BackupManifest.State;
+import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.JetStreamList;
+import io.stretchc.cluster.observe.JetStreamList.Unlisted;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.platform.hash.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+
+/** Reads the state of the streams of an account, as far as backups need it. */
+public record StreamInspector(ClusterQuery account) {
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    /** A list waits up to 4 s for servers that do not answer (2.9.10 to 2.15.1). */
+    private static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
+
+    /**
+     * A stream as its leader reports it.
+     *
+     * @param leader empty if the stream has none, and on a server without a cluster
+     * @param currentReplicas number of current replicas, including the leader
+     * @param consumers number of consumers
+     * @param stateAndConfig state and configuration, for comparison
+     */
+    public record Info(
+            State state, String leader, int replicas, int currentReplicas, int consumers, String stateAndConfig) {
+        /** Returns whether the stream has a leader and all its replicas, each of them current. */
+        public boolean isFullyReplicated() {
+            return currentReplicas >= replicas;
+        }
+    }
+
+    /**
+     * A stream and its consumers.
+     *
+     * @param unreachable the names of the consumers that do not respond, as when they have no leader
+     * @param fingerprint hash of both; it stays the same as long as nothing is stored, removed, delivered or
+     *     acknowledged
+     */
+    public record Inspection(List<Consumer> consumers, SortedSet<String> unreachable, String fingerprint) {}
+
+    /** A stream and its sources; a mirror has none in this sense. */
+    public record StreamSources(String stream, List<String> sources) {}
+
+    /** Reads a stream; empty if its leader does not answer. */
+    public Optional<Info> info(String stream) throws QueryFault {
+        JsonNode answer = account.ask("$JS.API.STREAM.INFO." + stream, "", REQUEST_TIMEOUT)
+                .tree();
+        JsonNode state = answer.path("state");
+        if (!state.isObject()) {
+            return Optional.empty();
+        }
+        JsonNode cluster = answer.path("cluster");
+        String leader = cluster.path("leader").asText();
+        int current = cluster.isObject() && leader.isEmpty() ? 0 : 1;
+        for (JsonNode replica : cluster.path("replicas")) {
+            boolean isCurrent = replica.path("current").asBoolean()
+                    && !replica.path("offline").asBoolean();
+            current += current > 0 && isCurrent ? 1 : 0;
+        }
+        return Optional.of(new Info(
+                BackupFile.counts(state),
+                leader,
+                Math.max(1, answer.path("config").path("num_replicas").asInt(1)),
+                current,
+                state.path("consumer_count").asInt(),
+                state + "\n" + answer.path("config")));
+    }
+
+    /** Reads a stream and its consumers; empty if its leader does not answer. */
+    public Optional<Inspection> inspect(String stream) throws QueryFault {
+        Optional<Info> info = info(stream);
+        if (info.isEmpty()) {
+            return Optional.empty();
+        }
+        var consumers = new ArrayList<Consumer>();
+        SortedSet<String> unreachable;
+        try {
+            unreachable = listConsumers(stream, consumers);
+        } catch (Unlisted e) {
+            return Optional.empty();
+        }
+        MessageDigest digest = Sha256.begin();
+        digest.update(info.get().stateAndConfig().getBytes(StandardCharsets.UTF_8));
+        for (Consumer consumer : consumers) {
+            String line = consumer.name() + "\n" + consumer.delivered() + "\n" + consumer.ackFloor() + "\n"
+                    + consumer.config() + "\n";
+            digest.update(line.getBytes(StandardCharsets.UTF_8));
+        }
+        unreachable.forEach(name -> digest.update((name + "\n").getBytes(StandardCharsets.UTF_8)));
+        return Optional.of(new Inspection(consumers, unreachable, Sha256.named(digest)));
+    }
+
+    /** Adds the consumers of a stream that respond to a list, by name, and returns the names of the others. */
+    private SortedSet<String> listConsumers(String stream, List<Consumer> consumers) throws QueryFault, Unlisted {
+        SortedSet<String> unreachable =
+                JetStreamList.read(account, "CONSUMER.LIST." + stream, "consumers", LIST_TIMEOUT, info -> {
+                    Position delivered = position(info.path("delivered"));
+                    Position floor = position(info.path("ack_floor"));
+                    consumers.add(new Consumer(
+                            info.path("name").asText(),
+                            delivered,
+                            floor,
+                            info.path("config").toString()));
+                });
+        consumers.sort(Comparator.comparing(Consumer::name));
+        return unreachable;
+    }
+
+    private static Position position(JsonNode node) {
+        return new Position(
+                node.path("consumer_seq").asLong(), node.path("stream_seq").asLong());
+    }
+
+    /** The number of a stream's consumers that answer; those without a leader do not. */
+    public int countReachableConsumers(String stream) throws QueryFault {
+        var consumers = new ArrayList<Consumer>();
+        try {
+            listConsumers(stream, consumers);
+        } catch (Unlisted e) {
+            return 0;
+        }
+        return consumers.size();
+    }
+
+    /** The names of a stream's consumers, including those without a leader; empty if they cannot be listed. */
+    public Optional<Set<String>> consumerNames(String stream) throws QueryFault {
+        try {
+            return Optional.of(JetStreamList.names(account, "CONSUMER.NAMES." + stream, "consumers", REQUEST_TIMEOUT));
+        } catch (Unlisted e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The names of the account's streams, including those without a leader. */
+    public SortedSet<String> streamNames() throws QueryFault {
+        try {
+            return JetStreamList.names(account, "STREAM.NAMES", "streams", REQUEST_TIMEOUT);
+        } catch (Unlisted e) {
+            throw QueryFault.lost("The streams of the account cannot be listed: " + e.getMessage() + ".");
+        }
+    }
+
+    /** The streams of the account that have a leader, and the sources of each, as far as they are listed. */
+    public List<StreamSources> listStreamSources() throws QueryFault {
+        var all = new ArrayList<StreamSources>();
+        try {
+            JetStreamList.read(account, "STREAM.LIST", "streams", LIST_TIMEOUT, info -> {
+                JsonNode config = info.path("config");
+                all.add(new StreamSources(config.path("name").asText(), BackupFile.sources(config)));
+            });
+        } catch (Unlisted e) {
+            // what is listed is told
+        }
+        return all;
+    }
+}

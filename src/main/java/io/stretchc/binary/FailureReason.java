@@ -1,0 +1,34 @@
+package io.stretchc.binary;
+
+import io.stretchc.language.diag.Messages;
+import java.io.FileNotFoundException;
+import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+
+/** Says in half a sentence what an exception means. */
+final class FailureReason {
+    private FailureReason() {}
+
+    static String of(Throwable failure) {
+        if (failure instanceof UnresolvedAddressException || failure instanceof UnknownHostException) {
+            return "the host name cannot be resolved";
+        }
+        if (failure instanceof AccessDeniedException) {
+            return "permission denied";
+        }
+        if (failure instanceof NoSuchFileException || failure instanceof FileNotFoundException) {
+            return "there is no such file";
+        }
+        if (failure instanceof FileSystemException fileFailure && fileFailure.getReason() != null) {
+            return Messages.sentence(fileFailure.getReason());
+        }
+        String message = failure.getMessage();
+        if (message == null || message.isBlank()) {
+            return failure.getCause() == null ? failure.getClass().getSimpleName() : of(failure.getCause());
+        }
+        return Messages.sentence(message);
+    }
+}

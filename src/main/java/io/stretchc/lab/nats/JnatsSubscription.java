@@ -1,0 +1,39 @@
+package io.stretchc.lab.nats;
+
+import io.nats.client.JetStreamSubscription;
+import io.stretchc.lab.load.LoadTransport;
+import io.stretchc.nats.JetStreams;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** A pull consumer, asked batch by batch. */
+record JnatsSubscription(JetStreams account, String stream, String consumer, JetStreamSubscription messages)
+        implements LoadTransport.Subscription {
+    @Override
+    public List<LoadTransport.Delivery> fetch(int maxMessages, Duration timeout) {
+        try {
+            return messages.fetch(maxMessages, timeout).stream()
+                    .map(m -> new LoadTransport.Delivery(
+                            m.metaData().streamSequence(), JetStreams.text(m), String.valueOf(m.getReplyTo())))
+                    .toList();
+        } catch (IllegalStateException e) {
+            return List.of(); // the connection is between two servers, or the consumer between two leaders
+        }
+    }
+
+    @Override
+    public void acknowledge(LoadTransport.Delivery message) {
+        try {
+            account.connection().publish(message.reply(), "+ACK".getBytes(StandardCharsets.UTF_8));
+        } catch (IllegalStateException e) {
+            // the server delivers the message again
+        }
+    }
+
+    @Override
+    public OptionalLong ackFloor() {
+        return account.floor(stream, consumer);
+    }
+}

@@ -1,0 +1,98 @@
+package io.stretchc.lab.process;
+
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.driver.process.Processes;
+import io.stretchc.platform.process.ProcessResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A long cable between two bridges, with a network interface at each end. The kernel delays the packets where it has
+ * netem; elsewhere two processes carry them.
+ *
+ * @param name the name of its interfaces, without the last letter
+ */
+record WanLink(String name) {
+    /** More than a second of what a lab sends, so that only the declared loss drops packets. */
+    private static final String QUEUE_PACKETS = "100000";
+
+    private static final String QUEUE_BYTES = "64000000";
+
+    /** Lays the cable unless it is there. */
+    void create(String bridge, String otherBridge, Distance distance) throws LocalServerException {
+        if (Namespaces.hasLink(name + "a") && Namespaces.hasLink(name + "b")) {
+            return;
+        }
+        killVdeProcesses(name);
+        if (!tryCreateWithNetem(distance)) {
+            createWithVde(distance);
+        }
+        Namespaces.plug(name + "a", bridge, true);
+        Namespaces.plug(name + "b", otherBridge, true);
+    }
+
+    private boolean tryCreateWithNetem(Distance distance) throws LocalServerException {
+        Namespaces.runOrFail("ip link add %s type veth peer name %s", name + "a", name + "b");
+        for (String end : List.of(name + "a", name + "b")) {
+            ProcessResult netem = Namespaces.run(
+                    "tc qdisc add dev %s root handle 1: netem limit %s delay %sms %sms loss %s%%",
+                    end,
+                    QUEUE_PACKETS,
+                    distance.delay().toMillis(),
+                    distance.jitter().toMillis(),
+                    distance.lossText());
+            // netem alone lets a packet overtake another one that takes longer; a queue in it keeps their order
+            if (!netem.ok()
+                    || !Namespaces.run("tc qdisc add dev %s parent 1:1 pfifo limit %s", end, QUEUE_PACKETS)
+                            .ok()) {
+                Namespaces.runOrFail("ip link del %s", name + "a");
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void createWithVde(Distance distance) throws LocalServerException {
+        Path directory;
+        try {
+            directory = Files.createTempDirectory("stretchc");
+        } catch (IOException e) {
+            throw LocalServerException.unreachable(
+                    "No temporary directory can be created. Check the space and the permissions of "
+                            + System.getProperty("java.io.tmpdir") + ".");
+        }
+        try {
+            String socket = directory.resolve("s").toString();
+            String delay = distance.delay().toMillis() + "+" + distance.jitter().toMillis();
+            String loss = distance.lossText();
+            startVdeProcess("vde_switch --daemon --hub --tap %s --sock %s", name + "a", socket);
+            startVdeProcess(
+                    "wirefilter --daemon -v %s:tap://%s -d %s -l %s -c %s",
+                    socket, name + "b", delay, loss, QUEUE_BYTES);
+        } finally {
+            LabHome.delete(directory); // once they are connected, nobody needs the socket
+        }
+    }
+
+    private static void startVdeProcess(String command, Object... values) throws LocalServerException {
+        ProcessResult result = Namespaces.run(command, values);
+        if (!result.ok()) {
+            throw LocalServerException.refused(
+                    "The sites of the lab cannot be put apart: the kernel of this machine has no netem, and `"
+                            + command.split(" ", 2)[0] + "`, which is used instead, did not start ("
+                            + result.reason()
+                            + "). Install the Debian packages vde-switch and vde-wirefilter, or leave out `--delay`,"
+                            + " `--jitter` and `--loss`.");
+        }
+    }
+
+    /** Ends the processes of the cables whose names begin so. Their interfaces go with them. */
+    static void killVdeProcesses(String namePrefix) {
+        Processes.kill(command -> (command.get(0).endsWith("/vde_switch")
+                        || command.get(0).endsWith("/wirefilter"))
+                && command.stream()
+                        .anyMatch(word -> word.startsWith(namePrefix) || word.contains(":tap://" + namePrefix)));
+    }
+}

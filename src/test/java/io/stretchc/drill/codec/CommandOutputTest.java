@@ -1,0 +1,41 @@
+package io.stretchc.drill.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.drill.report.AuditOutput;
+import io.stretchc.lab.ledger.AuditReport;
+import io.stretchc.lab.ledger.Divergence;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What a drill reads of other commands' output. */
+class CommandOutputTest {
+    @Test
+    void theLostMessagesOfAnAudit() {
+        AuditOutput facts = CommandOutput.read(AuditOutput.class, """
+                {"verdict": "broken", "lost": 4, "streams": [{"name": "A",
+                  "lost": {"messages": 4, "prefix": {"messages": 4, "intervals": ["w1:1-3", "w2:7"]},
+                    "middle": {"messages": 0, "intervals": []}, "postfix": {"messages": 0, "intervals": []},
+                    "held_by": {"us_1": 3}, "rpo_seconds": 1.5},
+                  "duplicated": {"messages": 1, "intervals": ["w1:9"]}, "unexpected": {"messages": 0, "intervals": []},
+                  "diverged": [{"server": "us_1", "first_sequence": 1, "leader_has": "w1:4", "server_has": "w1:1",
+                    "sequences": 6}],
+                  "ack_floors_back": [{"consumer": "C", "lasting": true}, {"consumer": "D", "lasting": false}]}]}
+                """).orElseThrow();
+
+        var none = new AuditOutput.Messages(0, List.of());
+        assertThat(facts)
+                .isEqualTo(new AuditOutput(
+                        AuditReport.Verdict.BROKEN,
+                        List.of(new AuditOutput.Stream(
+                                "A",
+                                new AuditOutput.Lost(
+                                        4, new AuditOutput.Messages(4, List.of("w1:1-3", "w2:7")), none, none, 1.5),
+                                new AuditOutput.Messages(1, List.of("w1:9")),
+                                none,
+                                List.of(new Divergence("us_1", 1, "w1:4", "w1:1", 6)),
+                                List.of(new AuditOutput.Floor(true), new AuditOutput.Floor(false))))));
+        assertThat(CommandOutput.read(AuditOutput.class, "stretchc: no")).isEmpty();
+        assertThat(CommandOutput.read(AuditOutput.class, "{}")).isEmpty();
+    }
+}
