@@ -56,7 +56,7 @@ public record LossEntry(
             @JsonProperty("upper_bound") boolean upperBound) {}
 
     /** An entry for a stream of which no server that answers has a copy. */
-    static LossEntry gone(StreamId stream, int replicas, String why) {
+    public static LossEntry gone(StreamId stream, int replicas, String why) {
         return new LossEntry(stream.account(), stream.name(), Fate.of(0, replicas), List.of(), 0, 0, why, null);
     }
 
@@ -66,12 +66,12 @@ public record LossEntry(
     }
 
     /** The same entry with another reason. */
-    LossEntry because(String reason) {
+    public LossEntry because(String reason) {
         return with(reason, backup);
     }
 
     /** The same entry for a stream that is restored from a backup. */
-    LossEntry from(Backup found) {
+    public LossEntry from(Backup found) {
         String back = "No copy is left. It comes back from " + found.sentence();
         return with(back + "; what was acknowledged after that is lost.", found);
     }

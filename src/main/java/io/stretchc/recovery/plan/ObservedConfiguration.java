@@ -37,7 +37,7 @@ public record ObservedConfiguration(
     }
 
     /** Lists each distinct change with its old and new value and its servers, as sentences that follow another one. */
-    static String describe(List<ObservedConfiguration> configurations) {
+    public static String describe(List<ObservedConfiguration> configurations) {
         var servers = new LinkedHashMap<ReportedChange, List<ServerName>>();
         configurations.forEach(configuration -> configuration.changes().stream()
                 .filter(change -> !change.before().isEmpty() || !change.after().isEmpty())

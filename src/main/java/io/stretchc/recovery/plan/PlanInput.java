@@ -68,7 +68,8 @@ public record PlanInput(
                 .filter(v -> snapshot.server(v.name()).isEmpty()
                         && snapshot.streams().stream().noneMatch(s -> s.on(v.name())))
                 .toList();
-        List<ServerModel> others = Lists.without(declared, silent);
+        List<ServerModel> others =
+                declared.stream().filter(server -> !silent.contains(server)).toList();
         if (lost == null || !snapshot.meta().members().isEmpty() || are(declared) || !are(others)) {
             return this;
         }

@@ -28,6 +28,11 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.QuorumChoice;
+import io.stretchc.recovery.plan.context.Readmission;
+import io.stretchc.recovery.plan.context.ReturningServers;
+import io.stretchc.recovery.plan.maintenance.RefillPlanner;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.KnownSettings;
@@ -170,25 +175,26 @@ public final class PlanPreconditions extends RejoinPreconditions {
 
     /** A reason as in {@link Refusal#of}, if something was found. */
     @FormatMethod
-    static Stream<Refusal> refuse(boolean found, Reason reason, @FormatString String text, @Nullable Object... values) {
+    public static Stream<Refusal> refuse(
+            boolean found, Reason reason, @FormatString String text, @Nullable Object... values) {
         return found ? Stream.of(Refusal.of(reason, text, values)) : Stream.of();
     }
 
     /** A command with the names of servers or sites. */
-    static String command(String words, Collection<?> names) {
+    public static String command(String words, Collection<?> names) {
         return "`stretchc plan " + words
                 + names.stream().map(n -> " " + ShellWord.of(n.toString())).collect(Collectors.joining()) + "`";
     }
 
     /** Names that a person gave, and that neither the topology nor the cluster knows. */
     private Stream<Refusal> unknownSite() {
-        if (!facts.aboutSite()) {
+        if (!facts.hasSite()) {
             return Stream.of();
         }
-        List<ServerName> unknown = facts.serversOfSite().isEmpty()
+        List<ServerName> unknown = facts.declaredVotersInSite().isEmpty()
                 ? FailureScope.parts(facts.site()).stream().map(ServerName::new).toList()
                 : facts.cluster().servers().stream()
-                        .filter(s -> !s.declared() && !facts.counted(s.name()))
+                        .filter(s -> !s.declared() && !facts.isPeerOfAnyGroup(s.name()))
                         .map(ServerModel::name)
                         .toList();
         List<SiteName> sites = facts.topology.sites().stream()
@@ -252,7 +258,7 @@ public final class PlanPreconditions extends RejoinPreconditions {
 
     /** Such a topology is more likely a mistake than a wish to replace every server at once. */
     private Stream<Refusal> noneDeclared() {
-        List<ServerName> running = List.copyOf(facts.answering.keySet());
+        List<ServerName> running = List.copyOf(facts.reachableServers.keySet());
         boolean none = !running.isEmpty()
                 && running.stream().allMatch(name -> facts.model(name).isEmpty());
         return refuse(none, Reason.STRANGER, """
@@ -352,9 +358,10 @@ public final class PlanPreconditions extends RejoinPreconditions {
      * with full storage leads again when it has room, which a plan can give it.
      */
     private Stream<Refusal> unled() {
-        return facts.streams(f -> f.leader() == null && !f.minority() && !f.gone())
+        return facts.streams(f -> f.leader() == null && !f.minority() && !f.hasNoSurvivor())
                 .filter(f -> facts
-                        .running(s -> s.now().usage().full(f.stream().config().storage()))
+                        .findRunning(
+                                s -> s.now().usage().full(f.stream().config().storage()))
                         .stream()
                         .noneMatch(f.holders()::contains))
                 .map(f -> new Refusal(
@@ -385,9 +392,9 @@ public final class PlanPreconditions extends RejoinPreconditions {
 
     /** Without a quorum, the servers that do not answer can be given up together, whatever their sites. */
     private Stream<Refusal> lostAnswers() {
-        List<ServerName> lost = facts.namesOfSite();
-        List<ServerName> answer = facts.running(s -> lost.contains(s.name()));
-        List<ServerName> silent = facts.silent(facts.declared());
+        List<ServerName> lost = facts.allNamesInSite();
+        List<ServerName> answer = facts.findRunning(s -> lost.contains(s.name()));
+        List<ServerName> silent = facts.filterUnreachable(facts.declared());
         String only = facts.quorate() || silent.isEmpty()
                 ? ""
                 : " If only " + Messages.all(silent) + " should be given up: "
@@ -404,13 +411,13 @@ public final class PlanPreconditions extends RejoinPreconditions {
         return facts.topology.sites().stream().flatMap(site -> {
             List<ServerName> servers = facts.declared(site);
             var name = List.of(site.name());
-            String next = servers.stream().noneMatch(facts::counted)
+            String next = servers.stream().noneMatch(facts::isPeerOfAnyGroup)
                     ? "It was given up. Bring it back first: " + command("restore --site", name) + "."
                     : (facts.quorate()
                                     ? "Start its servers"
                                     : "If it is expected back with its data: " + command("--away", name))
                             + ". If it is gone for good: " + command("--lost", name) + ".";
-            boolean silent = facts.answering.keySet().stream()
+            boolean silent = facts.reachableServers.keySet().stream()
                     .noneMatch(n -> facts.siteOf(n).equals(site.name().text()));
             return refuse(!servers.isEmpty() && silent, Reason.WHOLE_SITE, """
                     No server of the site `%s` answers, so this is the loss of a site.
@@ -477,11 +484,12 @@ public final class PlanPreconditions extends RejoinPreconditions {
     }
 
     private Stream<Refusal> notWhole() {
-        return facts.streams(f -> f.group() > f.replicas() || (f.replicas() > 2 && f.lost() && !f.gone()))
+        return facts.streams(
+                        f -> f.groupSize() > f.replicas() || (f.replicas() > 2 && f.isDegraded() && !f.hasNoSurvivor()))
                 .map(f -> new Refusal(
                         Reason.UNFINISHED,
                         "The " + f.label()
-                                + (f.group() > f.replicas()
+                                + (f.groupSize() > f.replicas()
                                         ? " is being moved to other servers."
                                         : " has " + f.holders().size() + " of " + f.replicas() + " replicas."),
                         "Plan again when it is whole: `stretchc status --watch` shows it, and what is wrong."));

@@ -17,6 +17,23 @@ import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.UPGRADE;
 
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.change.ConvergePlanner;
+import io.stretchc.recovery.plan.context.Readmission;
+import io.stretchc.recovery.plan.context.ReturningServers;
+import io.stretchc.recovery.plan.failback.HomePlanner;
+import io.stretchc.recovery.plan.failback.ReadmitPlanner;
+import io.stretchc.recovery.plan.failback.RestorePlanner;
+import io.stretchc.recovery.plan.failback.ReturnPlanner;
+import io.stretchc.recovery.plan.failover.BridgePlanner;
+import io.stretchc.recovery.plan.failover.FallbackPlanner;
+import io.stretchc.recovery.plan.failover.RecoverPlanner;
+import io.stretchc.recovery.plan.maintenance.EvacuatePlanner;
+import io.stretchc.recovery.plan.maintenance.PurgePlanner;
+import io.stretchc.recovery.plan.maintenance.RefillPlanner;
+import io.stretchc.recovery.plan.maintenance.ReplacePlanner;
+import io.stretchc.recovery.plan.maintenance.StalePeers;
+import io.stretchc.recovery.plan.maintenance.UpgradePlanner;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -49,7 +66,7 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
     public PlanResult restore(Scenario.Restore scenario) {
         PlanningContext facts = facts(scenario.site());
         if (scenario.sameNames()) {
-            return readmitted(scenario, facts, new Readmission(facts, facts.serversOfSite(), false, true));
+            return readmitted(scenario, facts, new Readmission(facts, facts.declaredVotersInSite(), false, true));
         }
         ReturningServers coming = ReturningServers.replaced(facts);
         return unless(

@@ -32,38 +32,38 @@ import org.jspecify.annotations.Nullable;
 
 /** The facts that a plan rests on, from topology and snapshot: which servers answer, which are members, and which belong to the site that the plan is about. */
 public final class PlanningContext {
-    final PlanInput input;
+    public final PlanInput input;
     public final Topology topology;
     /** The streams as the topology declares them. */
-    final Declared wanted;
+    public final Declared declaredStreams;
 
     private final @Nullable SiteName site;
     private final SortedMap<ServerName, ServerModel> models = new TreeMap<>();
     /** Servers that answer as members of the cluster, with JetStream on. */
-    final SortedMap<ServerName, ServerState> answering = new TreeMap<>();
+    public final SortedMap<ServerName, ServerState> reachableServers = new TreeMap<>();
     /** The servers that answer without JetStream, as the topology declares them: no group needs them. */
-    final SortedMap<ServerName, ServerState> plain = new TreeMap<>();
+    public final SortedMap<ServerName, ServerState> serversWithoutJetStream = new TreeMap<>();
 
     /** The members of the meta group that belong to this cluster, or may; none when they are unknown. */
-    final SortedSet<ServerName> members;
+    public final SortedSet<ServerName> metaMembers;
 
-    final boolean membersKnown;
+    public final boolean membersKnown;
     private final List<ServerName> partners;
     private final boolean sharesMetaGroup;
     public final ClusterSnapshot snapshot;
     /** The oldest version that answers, which limits what the cluster can do. */
-    final ServerVersion version;
+    public final ServerVersion version;
 
     public final Census census;
     /** Servers that answer, are not arbiters and do not belong to the site: they can hold streams. */
-    final List<ServerName> survivors;
+    public final List<ServerName> survivors;
 
     private @Nullable List<StreamAssessment> streams;
 
     public PlanningContext(PlanInput input, @Nullable SiteName site) {
         this.input = input;
         topology = input.topology().source();
-        wanted = new Declared(input.topology());
+        declaredStreams = new Declared(input.topology());
         this.site = site;
         snapshot = input.snapshot().naming(input.topology().everyName());
         version = snapshot.release().orElse(ServerFact.SUPPORTED.since());
@@ -71,34 +71,34 @@ public final class PlanningContext {
         cluster().servers().forEach(s -> models.put(s.name(), s));
         for (ServerState s : snapshot.members()) {
             if (s.jetstream() != ServerState.JetStream.DISABLED) {
-                answering.put(s.name(), s);
+                reachableServers.put(s.name(), s);
             } else if (cluster().server(s.name()).filter(m -> !m.votes()).isPresent()) {
-                plain.put(s.name(), s);
+                serversWithoutJetStream.put(s.name(), s);
             }
         }
-        survivors = answering.keySet().stream()
-                .filter(n -> !ofSite(n) && role(n) != Role.ARBITER)
+        survivors = reachableServers.keySet().stream()
+                .filter(n -> !isInSite(n) && roleOf(n) != Role.ARBITER)
                 .toList();
         Optional<SortedSet<ServerName>> counted = snapshot.metaMembers(
                 ServerModel.names(input.joined(site).topology().backbone().voters()));
         membersKnown = counted.isPresent();
-        members = counted.orElse(new TreeSet<>());
+        metaMembers = counted.orElse(new TreeSet<>());
         partners = snapshot.partners().stream().map(ServerState::name).toList();
-        members.removeAll(partners);
+        metaMembers.removeAll(partners);
         sharesMetaGroup = new MembershipView(cluster(), snapshot).sharesMetaGroup();
         census = Census.of(snapshot, Census.Roll.of(input.topology()));
     }
 
     /** The site that the plan is about; may be called only when it is about one. */
-    SiteName site() {
+    public SiteName site() {
         return Objects.requireNonNull(site);
     }
 
-    boolean aboutSite() {
+    public boolean hasSite() {
         return site != null;
     }
 
-    boolean about(@Nullable SiteName other) {
+    public boolean isSite(@Nullable SiteName other) {
         return site != null && site.equals(other);
     }
 
@@ -107,13 +107,13 @@ public final class PlanningContext {
     }
 
     /** Returns whether the topology declares a placement for the stream. */
-    boolean places(StreamAssessment stream) {
-        return wanted.of(stream.stream()).map(StreamSpec::placement).isPresent();
+    public boolean hasDeclaredPlacement(StreamAssessment stream) {
+        return declaredStreams.of(stream.stream()).map(StreamSpec::placement).isPresent();
     }
 
     /** Declared streams that the snapshot does not show, by account and name. */
-    List<StreamSpec> unseen() {
-        return wanted.all().stream()
+    public List<StreamSpec> missingStreams() {
+        return declaredStreams.all().stream()
                 .filter(s -> StreamId.of(s).in(snapshot).isEmpty())
                 .toList();
     }
@@ -134,7 +134,7 @@ public final class PlanningContext {
     }
 
     /** Their names. */
-    List<String> names(Predicate<StreamAssessment> which) {
+    public List<String> streamNames(Predicate<StreamAssessment> which) {
         return streams(which).map(StreamAssessment::name).toList();
     }
 
@@ -145,25 +145,25 @@ public final class PlanningContext {
 
     /** The releases that the servers run, with and without JetStream, the oldest first. */
     public List<ServerVersion> releases() {
-        return Stream.concat(answering.values().stream(), plain.values().stream())
+        return Stream.concat(reachableServers.values().stream(), serversWithoutJetStream.values().stream())
                 .map(ServerState::version)
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    boolean answers(ServerName name) {
-        return answering.containsKey(name);
+    public boolean isReachable(ServerName name) {
+        return reachableServers.containsKey(name);
     }
 
     /** Those of these servers that answer. */
-    List<ServerName> alive(Collection<ServerName> names) {
-        return names.stream().filter(this::answers).toList();
+    public List<ServerName> filterReachable(Collection<ServerName> names) {
+        return names.stream().filter(this::isReachable).toList();
     }
 
     /** Those that do not. */
-    List<ServerName> silent(Collection<ServerName> names) {
-        return names.stream().filter(n -> !answers(n)).toList();
+    public List<ServerName> filterUnreachable(Collection<ServerName> names) {
+        return names.stream().filter(n -> !isReachable(n)).toList();
     }
 
     /**
@@ -172,15 +172,15 @@ public final class PlanningContext {
     @Nullable
     public ServerName leader() {
         if (snapshot.ungrouped()) {
-            return answering.isEmpty() ? null : answering.firstKey(); // it decides alone
+            return reachableServers.isEmpty() ? null : reachableServers.firstKey(); // it decides alone
         }
-        return votes(aliveMembers()) >= snapshot.quorum()
+        return countVotes(reachableMembers()) >= snapshot.quorum()
                 ? snapshot.meta().now().leader()
                 : null;
     }
 
     /** The votes that the meta group has with these members: those of connected clusters that share it count, too. */
-    int votes(Collection<ServerName> own) {
+    public int countVotes(Collection<ServerName> own) {
         return own.size() + partners.size();
     }
 
@@ -190,44 +190,44 @@ public final class PlanningContext {
     }
 
     /** Returns whether a server is a member of the meta group, as far as that is known. */
-    boolean member(ServerName server) {
-        return membersKnown ? members.contains(server) : snapshot.meta().counts(server);
+    public boolean isMetaMember(ServerName server) {
+        return membersKnown ? metaMembers.contains(server) : snapshot.meta().counts(server);
     }
 
-    List<ServerName> aliveMembers() {
-        return alive(members);
+    public List<ServerName> reachableMembers() {
+        return filterReachable(metaMembers);
     }
 
     /** Returns whether there is a leader, or enough members answer to elect one without help. */
     public boolean quorate() {
         return leader() != null
-                || votes(voters()) >= snapshot.quorum()
-                || votes(aliveMembers()) == snapshot.meta().size();
+                || countVotes(votingMembers()) >= snapshot.quorum()
+                || countVotes(reachableMembers()) == snapshot.meta().size();
     }
 
     /** The members whose votes count in any case: not those that came back empty (from 2.12 on). */
-    List<ServerName> voters() {
-        return aliveMembers().stream()
-                .filter(n -> !Objects.requireNonNull(answering.get(n)).emptyVoter())
+    public List<ServerName> votingMembers() {
+        return reachableMembers().stream()
+                .filter(n -> !Objects.requireNonNull(reachableServers.get(n)).emptyVoter())
                 .toList();
     }
 
     /** The servers that can hold streams, with the tags that they run with. */
-    SortedMap<ServerName, List<String>> hosts() {
+    public SortedMap<ServerName, List<String>> hostTags() {
         var hosts = new TreeMap<ServerName, List<String>>();
-        survivors.forEach(n -> hosts.put(n, tags(n)));
+        survivors.forEach(n -> hosts.put(n, tagsOf(n)));
         return hosts;
     }
 
     /** The servers outside the site, if all of them were evacuated, so that none takes replicas; none otherwise. */
-    List<ServerName> evacuated() {
+    public List<ServerName> evacuatedSurvivors() {
         return snapshot.evacuated(cluster()).containsAll(survivors) ? survivors : List.of();
     }
 
     /** The servers that can hold streams when those that were evacuated take replicas again. */
-    SortedMap<ServerName, List<String>> reopened() {
-        SortedMap<ServerName, List<String>> hosts = hosts();
-        evacuated().forEach(n -> model(n).ifPresent(m -> hosts.put(n, m.tags())));
+    public SortedMap<ServerName, List<String>> hostTagsIncludingEvacuated() {
+        SortedMap<ServerName, List<String>> hosts = hostTags();
+        evacuatedSurvivors().forEach(n -> model(n).ifPresent(m -> hosts.put(n, m.tags())));
         return hosts;
     }
 
@@ -237,7 +237,7 @@ public final class PlanningContext {
     }
 
     /** The members of the cluster that run and are so. */
-    List<ServerName> running(Predicate<ServerState> which) {
+    public List<ServerName> findRunning(Predicate<ServerState> which) {
         return snapshot.members().stream().filter(which).map(ServerState::name).toList();
     }
 
@@ -251,24 +251,24 @@ public final class PlanningContext {
     }
 
     /** Returns whether a server belongs to the site; a stand-in has the name of one that does. */
-    boolean ofSite(ServerName name) {
+    public boolean isInSite(ServerName name) {
         ServerModel model = models.get(name);
-        return model != null && about(model.site());
+        return model != null && isSite(model.site());
     }
 
     /** The replacements of a server that answer. */
     public List<ServerName> replacements(ServerName server) {
-        return alive(ServerModel.names(cluster().replacements(server.text())));
+        return filterReachable(ServerModel.names(cluster().replacements(server.text())));
     }
 
     /** Every name that the topology gives to servers, replacements and arbiters of the site. */
-    List<ServerName> namesOfSite() {
-        return models.keySet().stream().filter(this::ofSite).toList();
+    public List<ServerName> allNamesInSite() {
+        return models.keySet().stream().filter(this::isInSite).toList();
     }
 
     /** The site's servers as the topology declares them now. */
-    List<ServerName> serversOfSite() {
-        return declared().stream().filter(this::ofSite).sorted().toList();
+    public List<ServerName> declaredVotersInSite() {
+        return declared().stream().filter(this::isInSite).sorted().toList();
     }
 
     /** The servers that the topology declares as members in a site. */
@@ -279,7 +279,7 @@ public final class PlanningContext {
     }
 
     /** Returns whether a group counts a server, or may: without a leader, snapshots of earlier releases do not have the members of the meta group. */
-    boolean counted(ServerName name) {
+    boolean isPeerOfAnyGroup(ServerName name) {
         return (snapshot.meta().members().isEmpty()
                         && cluster().voters().size() == snapshot.meta().size())
                 || snapshot.meta().counts(name)
@@ -287,28 +287,30 @@ public final class PlanningContext {
     }
 
     /** Members of the meta group that belong to the site. */
-    List<ServerName> membersOfSite() {
-        return members.stream().filter(this::ofSite).toList();
+    public List<ServerName> metaMembersInSite() {
+        return metaMembers.stream().filter(this::isInSite).toList();
     }
 
     /** Arbiters that answer. */
-    List<ServerName> guests() {
-        return answering.keySet().stream().filter(n -> role(n) == Role.ARBITER).toList();
+    public List<ServerName> reachableArbiters() {
+        return reachableServers.keySet().stream()
+                .filter(n -> roleOf(n) == Role.ARBITER)
+                .toList();
     }
 
     /** The tags that a server runs with; of one that does not answer, the declared ones. */
-    List<String> tags(ServerName name) {
-        ServerState state = answering.get(name);
+    public List<String> tagsOf(ServerName name) {
+        ServerState state = reachableServers.get(name);
         return state != null ? state.tags() : model(name).map(ServerModel::tags).orElse(List.of());
     }
 
     /** Returns whether a tag can be lent to any server, as far as the topology allows. */
-    boolean lendable(String tag) {
+    public boolean isAssignableTag(String tag) {
         return Tag.lendable(tag, cluster().uniqueTag().prefix());
     }
 
     /** The role of the server that answers under a name, or should. */
-    Role role(ServerName name) {
+    public Role roleOf(ServerName name) {
         return standIns().contains(name)
                 ? Role.STAND_IN
                 : model(name).map(ServerModel::role).orElse(Role.SERVER);
@@ -326,12 +328,14 @@ public final class PlanningContext {
 
     /** Arbiters that run, with JetStream on or off. */
     public List<ServerName> runningGuests() {
-        return running(s -> role(s.name()) == Role.ARBITER).stream().sorted().toList();
+        return findRunning(s -> roleOf(s.name()) == Role.ARBITER).stream()
+                .sorted()
+                .toList();
     }
 
     /** Servers that vote only as long as others are away: arbiters, and stand-ins of arbiters that were lost. */
-    List<ServerName> temporary() {
-        return running(s ->
+    public List<ServerName> temporaryVoters() {
+        return findRunning(s ->
                         model(s.name()).filter(m -> m.role() == Role.ARBITER).isPresent())
                 .stream()
                 .sorted()
@@ -340,35 +344,35 @@ public final class PlanningContext {
 
     /** Returns whether a server that answers has a lowered quorum ({@code META.RESCUE}). */
     public boolean rescued() {
-        return answering.values().stream().map(s -> s.now().meta()).anyMatch(v -> v != null && v.rescue());
+        return reachableServers.values().stream().map(s -> s.now().meta()).anyMatch(v -> v != null && v.rescue());
     }
 
     /** Members of the meta group outside the site that do not answer. */
     public List<ServerName> silentMembers() {
-        return silentElsewhere(members);
+        return unreachableOutsideSite(metaMembers);
     }
 
     /** Servers and members outside the site that do not answer: they may come back, with their data. */
-    List<ServerName> silentElsewhere() {
-        var all = new TreeSet<>(members);
+    public List<ServerName> unreachableOutsideSite() {
+        var all = new TreeSet<>(metaMembers);
         all.addAll(declared());
-        return silentElsewhere(all);
+        return unreachableOutsideSite(all);
     }
 
     /** Those of these servers that do not answer and are outside the site. */
-    List<ServerName> silentElsewhere(Collection<ServerName> names) {
-        return silent(names).stream().filter(n -> !ofSite(n)).toList();
+    public List<ServerName> unreachableOutsideSite(Collection<ServerName> names) {
+        return filterUnreachable(names).stream().filter(n -> !isInSite(n)).toList();
     }
 
     /** The servers in preferred sites if there are any, else all; without those whose storage is full, if others are left. */
-    List<ServerName> preferred(Collection<ServerName> names) {
+    public List<ServerName> preferredLeaders(Collection<ServerName> names) {
         List<String> sites = topology.sites().stream()
                 .filter(Site::preferredLeader)
                 .map(s -> s.name().text())
                 .toList();
         List<ServerName> room = names.stream()
-                .filter(n -> !answers(n)
-                        || !Objects.requireNonNull(answering.get(n))
+                .filter(n -> !isReachable(n)
+                        || !Objects.requireNonNull(reachableServers.get(n))
                                 .now()
                                 .usage()
                                 .full("file"))
@@ -376,7 +380,7 @@ public final class PlanningContext {
                 .toList();
         List<ServerName> all = room.isEmpty() ? names.stream().sorted().toList() : room;
         List<ServerName> home =
-                all.stream().filter(n -> sites.contains(homeOf(n))).toList();
+                all.stream().filter(n -> sites.contains(homeSiteOf(n))).toList();
         return home.isEmpty() ? all : home;
     }
 
@@ -385,7 +389,63 @@ public final class PlanningContext {
     }
 
     /** The site that has the server in the topology: where it counts to a set of servers, leaders still belong there. */
-    String homeOf(ServerName name) {
+    public String homeSiteOf(ServerName name) {
         return model(name).map(m -> String.valueOf(m.home())).orElse("");
+    }
+
+    public ClusterSnapshot snapshot() {
+        return snapshot;
+    }
+
+    public Topology topology() {
+        return topology;
+    }
+
+    public Census census() {
+        return census;
+    }
+
+    public @Nullable ServerName metaLeader() {
+        return leader();
+    }
+
+    public List<ServerName> unreachableMembersOutsideSite() {
+        return silentMembers();
+    }
+
+    public boolean isRunning(ServerName server) {
+        return runs(server);
+    }
+
+    public boolean hasQuorum() {
+        return quorate();
+    }
+
+    public List<ServerName> declaredVoters() {
+        return declared();
+    }
+
+    public List<ServerName> declaredVoters(Site site) {
+        return declared(site);
+    }
+
+    public List<ServerName> reachableReplacements(ServerName server) {
+        return replacements(server);
+    }
+
+    public SortedSet<ServerName> runningStandIns() {
+        return standIns();
+    }
+
+    public boolean isRescueActive() {
+        return rescued();
+    }
+
+    public List<ServerName> runningArbiters() {
+        return runningGuests();
+    }
+
+    public List<ServerVersion> runningVersions() {
+        return releases();
     }
 }

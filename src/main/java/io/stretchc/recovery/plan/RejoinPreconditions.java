@@ -18,6 +18,9 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.Readmission;
+import io.stretchc.recovery.plan.context.ReturningServers;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.release.Quorum;
 import java.util.EnumSet;
@@ -60,7 +63,7 @@ abstract class RejoinPreconditions {
 
     Stream<Refusal> outside() {
         List<ServerName> outside = facts.declared().stream()
-                .filter(n -> facts.answers(n) && !facts.ofSite(n) && facts.membersKnown && !facts.member(n))
+                .filter(n -> facts.isReachable(n) && !facts.isInSite(n) && facts.membersKnown && !facts.isMetaMember(n))
                 .toList();
         return refuse(!outside.isEmpty(), Reason.SURVIVORS_MISSING, """
                 The meta group does not count %s. A site can come back only to a cluster that is whole without it.
@@ -71,13 +74,14 @@ abstract class RejoinPreconditions {
     /** All other members are needed while servers come back or restart. */
     Stream<Refusal> silentMembers() {
         // each member that restarts is missing for a while, and dead ones count that this topology does not have
-        boolean spare = facts.members.stream().filter(facts::answers).count() > Quorum.of(facts.members.size());
+        boolean spare =
+                facts.metaMembers.stream().filter(facts::isReachable).count() > Quorum.of(facts.metaMembers.size());
         boolean others = purpose == UPGRADE || facts.sharesMetaGroup();
-        var needed = new TreeSet<>(others && spare ? facts.declared() : facts.members);
+        var needed = new TreeSet<>(others && spare ? facts.declared() : facts.metaMembers);
         needed.removeIf(
-                n -> facts.answers(n) || facts.ofSite(n) || coming.names().contains(n));
+                n -> facts.isReachable(n) || facts.isInSite(n) || coming.names().contains(n));
         if (purpose == CONVERGE) {
-            needed.removeIf(n -> facts.role(n) == Role.ARBITER); // it leaves, and no restart needs its vote
+            needed.removeIf(n -> facts.roleOf(n) == Role.ARBITER); // it leaves, and no restart needs its vote
         }
         boolean theirs = facts.sharesMetaGroup()
                 && needed.stream().allMatch(n -> facts.model(n).isEmpty());
@@ -104,9 +108,9 @@ abstract class RejoinPreconditions {
 
     /** Nothing but a stand-in may answer under the former names. */
     Stream<Refusal> formerNames() {
-        List<ServerName> old = facts.running(
+        List<ServerName> old = facts.findRunning(
                 s -> coming.former().contains(s.name()) && !coming.standIns().contains(s.name()));
-        boolean members = old.stream().anyMatch(facts.aliveMembers()::contains);
+        boolean members = old.stream().anyMatch(facts.reachableMembers()::contains);
         String was = members ? "was not" : "was";
         String stop = members ? "" : "Stop them. ";
         return refuse(!old.isEmpty(), Reason.LOST_ANSWERS, """
@@ -134,7 +138,7 @@ abstract class RejoinPreconditions {
         }
         boolean comes = purpose == RETURN || purpose == READMIT;
         boolean swaps =
-                purpose == READMIT && (facts.aboutSite() || back().swapped().isEmpty());
+                purpose == READMIT && (facts.hasSite() || back().swapped().isEmpty());
         List<String> sites = running.stream().map(facts::siteOf).distinct().toList();
         String next = comes
                 ? "Keep the lost servers stopped, and bring their site back under new names: "
@@ -147,9 +151,9 @@ abstract class RejoinPreconditions {
     }
 
     Stream<Refusal> givenUp() {
-        List<ServerName> removed = Lists.without(coming.names(), facts.members);
+        List<ServerName> removed = Lists.without(coming.names(), facts.metaMembers);
         boolean all = removed.size() == coming.names().size();
-        boolean none = coming.names().stream().noneMatch(facts::answers);
+        boolean none = coming.names().stream().noneMatch(facts::isReachable);
         String begun = all ? "the site was given up" : "a recovery was begun";
         String next = all
                 ? "Keep them stopped, and bring the site back under new names: " + site("restore --site")
@@ -164,10 +168,10 @@ abstract class RejoinPreconditions {
 
     Stream<Refusal> tooFew() {
         var there = new TreeSet<>(coming.names());
-        there.addAll(facts.aliveMembers());
-        there.retainAll(facts.members);
+        there.addAll(facts.reachableMembers());
+        there.retainAll(facts.metaMembers);
         int size = facts.snapshot.meta().size();
-        int votes = facts.votes(there);
+        int votes = facts.countVotes(there);
         boolean few = facts.membersKnown && votes < Quorum.of(size);
         return refuse(few, Reason.SURVIVORS_MISSING, """
                 With the site back, only %s of %s members answer, which is no majority.
@@ -183,7 +187,7 @@ abstract class RejoinPreconditions {
     Stream<Refusal> replaced() {
         return back().out.stream().flatMap(name -> {
             ServerName by = facts.replacements(name).stream()
-                    .filter(facts::member)
+                    .filter(facts::isMetaMember)
                     .findFirst()
                     .orElse(null);
             String generation = by == null ? "" : by.text().replaceFirst(".*[.]", "");
@@ -206,7 +210,7 @@ abstract class RejoinPreconditions {
     /** With such a server stopped, empty members could elect a leader and discard the messages. */
     Stream<Refusal> holders() {
         return back().out.stream().filter(back()::stopped).flatMap(name -> {
-            List<String> needed = facts.names(f -> f.holders().contains(name) && f.empty(facts));
+            List<String> needed = facts.streamNames(f -> f.holders().contains(name) && f.hasEmptyPeer(facts));
             return refuse(!needed.isEmpty(), Reason.UNFINISHED, """
                     `%s` must stop, but holds a copy of %s, of which another member that answers has none.
 
@@ -217,11 +221,11 @@ abstract class RejoinPreconditions {
     /** Empty members that elect a leader without the holders of the data discard that data. */
     Stream<Refusal> unfinished() {
         boolean restore = purpose == RESTORE;
-        List<ServerName> dead = facts.membersOfSite().stream()
-                .filter(n -> restore && !facts.answers(n) && !coming.names().contains(n))
+        List<ServerName> dead = facts.metaMembersInSite().stream()
+                .filter(n -> restore && !facts.isReachable(n) && !coming.names().contains(n))
                 .filter(n -> !coming.vacant(facts).contains(n))
                 .toList();
-        List<String> cut = facts.names(StreamAssessment::minority);
+        List<String> cut = facts.streamNames(StreamAssessment::minority);
         boolean comes = restore || !back().out.isEmpty() || !back().vacant().isEmpty();
         String lacks = dead.isEmpty()
                 ? "The majority of " + Messages.all(cut) + " does not answer"
@@ -250,7 +254,7 @@ abstract class RejoinPreconditions {
     Stream<Refusal> removedWhileRunning() {
         List<ServerName> expected = purpose == FALLBACK ? facts.declared() : coming.names();
         List<ServerName> off =
-                facts.running(s -> s.jetstream() == ServerState.JetStream.DISABLED && expected.contains(s.name()));
+                facts.findRunning(s -> s.jetstream() == ServerState.JetStream.DISABLED && expected.contains(s.name()));
         String next = purpose == FALLBACK
                 ? "Make it a member again: " + command("readmit", off) + ". Or stop it, then plan again."
                 : "Stop it, and bring it back under a new name: raise `replacements` of the site.";
@@ -261,7 +265,7 @@ abstract class RejoinPreconditions {
     }
 
     String giveUp() {
-        boolean whole = facts.members.containsAll(facts.serversOfSite());
+        boolean whole = facts.metaMembers.containsAll(facts.declaredVotersInSite());
         return "Give the site up first: " + site("--lost")
                 + (whole ? "; or, if it was only away, " + site("--away") : "") + ".";
     }

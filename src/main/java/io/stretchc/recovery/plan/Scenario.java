@@ -3,15 +3,14 @@ package io.stretchc.recovery.plan;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.json.Key;
 import io.stretchc.recovery.steps.Listing;
-import io.stretchc.recovery.steps.Said;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.recovery.steps.Visit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -20,10 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The purpose of a plan. */
 public sealed interface Scenario {
-    /** A headline: {@code Bridge the absence of us}. Names are unescaped. */
-    default String title() {
-        return Said.Words.title(this);
-    }
+    /** Returns a headline such as {@code Bridge the absence of us}. Names are not escaped. */
+    String title();
 
     /** The word for it on the command line and in files. */
     default String word() {
@@ -102,11 +99,8 @@ public sealed interface Scenario {
         return List.of();
     }
 
-    /** Calls the visitor's method for this kind. */
-    @SuppressWarnings("unchecked") // all methods of a visitor return the same type
-    default <R> R accept(Visitor<R> visitor) {
-        return (R) Visit.accept(Visitor.class, this, visitor);
-    }
+    /** Calls the visitor's method for this kind of scenario. */
+    <R> R accept(Visitor<R> visitor);
 
     /** The site or the servers that it is about, as words; empty when it is about something else. */
     default String subject() {
@@ -118,7 +112,6 @@ public sealed interface Scenario {
 
     /** A site is gone for good: restore the quorum, remove its members, move streams to what is left. */
     @JsonTypeName("recover")
-    @Said("Recover without {site}, which is gone for good")
     record Recover(@JsonProperty("site") SiteName site) implements Scenario {
         @Override
         public boolean givesUp() {
@@ -129,15 +122,34 @@ public sealed interface Scenario {
         public SiteName lost() {
             return site;
         }
+
+        @Override
+        public String title() {
+            return Messages.text("Recover without %s, which is gone for good", site);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.recover(this);
+        }
     }
 
     /** A site is away for a while: restore the quorum, remove no server, leave streams where they are. */
     @JsonTypeName("bridge")
-    @Said("Bridge the absence of {site}")
     record Bridge(@JsonProperty("site") SiteName site) implements Scenario {
         @Override
         public SiteName lost() {
             return site;
+        }
+
+        @Override
+        public String title() {
+            return Messages.text("Bridge the absence of %s", site);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.bridge(this);
         }
     }
 
@@ -175,15 +187,29 @@ public sealed interface Scenario {
         public boolean givesUp() {
             return !sameNames;
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.restore(this);
+        }
     }
 
     /** A site whose absence was bridged comes back with its data, and the reserves that bridged it are removed. */
     @JsonTypeName("return")
-    @Said("Bring {site} back with its data")
     record Return(@JsonProperty("site") SiteName site) implements Scenario {
         @Override
         public boolean keepStores() {
             return true;
+        }
+
+        @Override
+        public String title() {
+            return Messages.text("Bring %s back with its data", site);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.bringBack(this);
         }
     }
 
@@ -204,6 +230,11 @@ public sealed interface Scenario {
         @Override
         public String title() {
             return "Readmit " + Listing.all(servers) + (keepStores ? " with their old stores" : " with empty stores");
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.readmit(this);
         }
     }
 
@@ -239,6 +270,11 @@ public sealed interface Scenario {
         public boolean givesUp() {
             return true;
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.replace(this);
+        }
     }
 
     /**
@@ -247,12 +283,21 @@ public sealed interface Scenario {
      * @param former those that run, as the topology before declared them
      */
     @JsonTypeName("purge")
-    @Said("Remove every trace of former servers")
     record Purge(
             @JsonProperty("former") @Key(optional = true) List<Former> former) implements Scenario {
         /** A purge that only knows the servers of the topology. */
         public Purge() {
             this(List.of());
+        }
+
+        @Override
+        public String title() {
+            return "Remove every trace of former servers";
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.purge(this);
         }
     }
 
@@ -277,27 +322,59 @@ public sealed interface Scenario {
         public String title() {
             return undo ? "Bring home the streams that fell back" : "Let streams fall back to servers that are alive";
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.fallback(this);
+        }
     }
 
     /** Streams and leaders that are elsewhere come home. */
     @JsonTypeName("home")
-    @Said("Bring streams and leaders home")
-    record Home() implements Scenario {}
+    record Home() implements Scenario {
+        @Override
+        public String title() {
+            return "Bring streams and leaders home";
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.home(this);
+        }
+    }
 
     /** Streams whose leader lacks messages that another server has are filled again from that server. */
     @JsonTypeName("refill")
-    @Said("Fill streams again from their fullest copy")
-    record Refill() implements Scenario {}
+    record Refill() implements Scenario {
+        @Override
+        public String title() {
+            return "Fill streams again from their fullest copy";
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.refill(this);
+        }
+    }
 
     /** All servers are restarted with another release of nats-server, one at a time. */
     @JsonTypeName("upgrade")
-    @Said("Upgrade all servers to nats-server {to}")
     record Upgrade(
             @JsonProperty("to") ServerVersion to,
             @JsonProperty("direct") @Key(optional = true) boolean direct) implements Scenario {
         @Override
         public List<String> options() {
             return direct ? List.of("--direct", "--to", to.toString()) : List.of("--to", to.toString());
+        }
+
+        @Override
+        public String title() {
+            return Messages.text("Upgrade all servers to nats-server %s", to);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.upgrade(this);
         }
     }
 
@@ -403,15 +480,29 @@ public sealed interface Scenario {
         public boolean changesTopology() {
             return true;
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.converge(this);
+        }
     }
 
     /** Servers are relieved, so that they can be stopped together. */
     @JsonTypeName("evacuate")
-    @Said("Evacuate {servers}")
     record Evacuate(@JsonProperty("servers") List<ServerName> servers) implements Scenario {
         @Override
         public List<ServerName> relieved() {
             return servers;
+        }
+
+        @Override
+        public String title() {
+            return Messages.text("Evacuate %s", Listing.all(servers));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.evacuate(this);
         }
     }
 

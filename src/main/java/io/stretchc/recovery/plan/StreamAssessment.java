@@ -22,22 +22,22 @@ import org.jspecify.annotations.Nullable;
  * A stream as the loss has left it.
  *
  * @param replicas the number of replicas that it should have: that of its configuration; if no answering server has that, the declared number or that of its backup; else the number of its known members
- * @param group the number of members that count for a decision
+ * @param groupSize the number of members that count for a decision
  * @param holders the members that answer and hold a copy, the fullest first
  * @param lastSequence the last sequence of the fullest copy
- * @param room the bytes that it needs on each server with a replica: what it reserves by its {@code max_bytes}, or what it has
- * @param lost whether a member does not answer or holds no copy, or there are fewer members than there should be
+ * @param requiredBytes the bytes that it needs on each server with a replica: what it reserves by its {@code max_bytes}, or what it has
+ * @param isDegraded whether a member does not answer or holds no copy, or there are fewer members than there should be
  */
 public record StreamAssessment(
         StreamId id,
         StreamState stream,
         int replicas,
-        int group,
+        int groupSize,
         List<ServerName> holders,
         long messages,
         long lastSequence,
-        long room,
-        boolean lost) {
+        long requiredBytes,
+        boolean isDegraded) {
     private static final Comparator<Copy> FULLEST =
             Comparator.comparing(Copy::lastSequence).reversed().thenComparing(Copy::server);
 
@@ -48,19 +48,19 @@ public record StreamAssessment(
     }
 
     /** The tags of its placement. */
-    List<String> tags() {
+    public List<String> tags() {
         return stream.config().placementTags();
     }
 
     @Nullable
-    ServerName leader() {
+    public ServerName leader() {
         return stream.now().leader();
     }
 
     static StreamAssessment of(StreamState stream, PlanningContext facts) {
         List<Member> members = stream.members();
         var copies = new ArrayList<>(stream.now().copies());
-        copies.removeIf(c -> !facts.answers(c.server()) || !stream.on(c.server()));
+        copies.removeIf(c -> !facts.isReachable(c.server()) || !stream.on(c.server()));
         copies.sort(FULLEST);
         List<ServerName> holders = copies.stream().map(Copy::server).toList();
         int replicas = stream.config().replicas() > 0 ? stream.config().replicas() : declared(stream, facts);
@@ -83,20 +83,20 @@ public record StreamAssessment(
      * Returns whether a move has begun to a placement that too few survivors have. The members need not show it yet, but such
      * a stream gets members of the lost site as soon as there is a meta leader (2.15.1).
      */
-    boolean bound(PlanningContext facts) {
+    public boolean isMovingToUnfillablePlacement(PlanningContext facts) {
         List<String> tags = stream.config().placementTags();
         return stream.members().stream().anyMatch(m -> m.name() != null && !suits(facts, m.name(), tags))
                 && facts.survivors.stream().filter(s -> suits(facts, s, tags)).count() < replicas;
     }
 
     /** Returns whether a durable consumer has no leader although enough of its members answer, or fewer members than replicas. */
-    boolean stuck(PlanningContext facts) {
+    public boolean hasStuckConsumer(PlanningContext facts) {
         return stream.consumers().stream()
-                .anyMatch(c -> c.leaderless(m -> m.name() != null && facts.answers(m.name())) || c.lacks(replicas));
+                .anyMatch(c -> c.leaderless(m -> m.name() != null && facts.isReachable(m.name())) || c.lacks(replicas));
     }
 
     /** The fullest copy, if nobody leads the stream and its members lack messages that this copy of a former member has. */
-    Optional<Copy> stray() {
+    public Optional<Copy> orphanedReplica() {
         return stream.now().leader() != null || stream.most(Copy::lastSequence) <= lastSequence
                 ? Optional.empty()
                 : stream.now().copies().stream()
@@ -106,12 +106,12 @@ public record StreamAssessment(
 
     /** Returns whether a server has the tags; of one that does not answer this is unknown, and counts as yes. */
     private static boolean suits(PlanningContext facts, ServerName server, List<String> tags) {
-        ServerState state = facts.answering.get(server);
+        ServerState state = facts.reachableServers.get(server);
         return state == null || Tag.matches(state.tags(), tags);
     }
 
     /** The members whose names are known, in order. */
-    List<ServerName> members() {
+    public List<ServerName> peers() {
         var names = new ArrayList<ServerName>();
         for (Member member : stream.members()) {
             if (member.name() != null) {
@@ -123,40 +123,40 @@ public record StreamAssessment(
     }
 
     /** The bytes of its fullest copy. */
-    long bytes() {
+    public long bytes() {
         return stream.bytes();
     }
 
     /** Returns whether a member answers that has no copy, such as a server that came back with an empty store. */
-    boolean empty(PlanningContext facts) {
-        return stream.members().stream().anyMatch(m -> m.on(facts.answering.keySet()) && !m.on(holders));
+    public boolean hasEmptyPeer(PlanningContext facts) {
+        return stream.members().stream().anyMatch(m -> m.on(facts.reachableServers.keySet()) && !m.on(holders));
     }
 
     /** Returns whether it has more members than replicas: a move that was begun before the loss has not ended. */
-    boolean moving() {
+    public boolean isMoving() {
         return stream.members().size() > replicas;
     }
 
     /** Returns whether a member is missing or not current. */
-    boolean behind() {
-        return lost || stream.members().stream().anyMatch(m -> !m.keepsUp());
+    public boolean isBehind() {
+        return isDegraded || stream.members().stream().anyMatch(m -> !m.keepsUp());
     }
 
     /** The stream as a part of a sentence. */
-    String label() {
+    public String label() {
         return "stream " + Messages.of(name()) + " of " + Messages.of(account());
     }
 
-    String account() {
+    public String account() {
         return stream.account();
     }
 
-    String name() {
+    public String name() {
         return stream.name();
     }
 
     private static int declared(StreamState stream, PlanningContext facts) {
-        return facts.wanted
+        return facts.declaredStreams
                 .of(stream)
                 .map(StreamSpec::replicas)
                 .or(() -> Optional.ofNullable(facts.input.backups().get(StreamId.of(stream)))
@@ -164,17 +164,25 @@ public record StreamAssessment(
                 .orElse(stream.members().size());
     }
 
-    Fate fate() {
-        return Fate.of(holders.size(), group);
+    public Fate impact() {
+        return Fate.of(holders.size(), groupSize);
     }
 
     /** Returns whether some copies are left, but too few to elect a leader. */
     public boolean minority() {
-        return fate() == Fate.ONE_COPY_ALIVE || fate() == Fate.MINORITY_ALIVE;
+        return impact() == Fate.ONE_COPY_ALIVE || impact() == Fate.MINORITY_ALIVE;
     }
 
     /** Returns whether no copy is left. */
-    boolean gone() {
-        return fate().gone();
+    public boolean hasNoSurvivor() {
+        return impact().gone();
+    }
+
+    public StreamState state() {
+        return stream;
+    }
+
+    public boolean hasLostQuorum() {
+        return minority();
     }
 }
