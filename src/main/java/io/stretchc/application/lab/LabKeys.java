@@ -2,6 +2,7 @@ package io.stretchc.application.lab;
 
 import io.stretchc.lab.process.LabPlan;
 import io.stretchc.nats.KeyFiles;
+import io.stretchc.nats.UserNkey;
 import java.security.SecureRandom;
 
 /** Generates the secrets of labs. */
@@ -11,13 +12,14 @@ public final class LabKeys {
 
     private LabKeys() {}
 
-    /** Returns new secrets, which nobody guesses. */
+    /** Generates a random password and a user nkey for leaf nodes. */
     public static LabPlan.Secrets fresh() {
         // nats-server parses the value of a variable: it must not begin like a number or end like a unit
         var password = new StringBuilder("x");
         new SecureRandom()
                 .ints(PASSWORD_LETTERS, 0, ALPHABET.length())
                 .forEach(i -> password.append(ALPHABET.charAt(i)));
-        return new LabPlan.Secrets(password.toString(), KeyFiles.freshUser());
+        UserNkey nkey = KeyFiles.generateUserNkey();
+        return new LabPlan.Secrets(password.toString(), new LabPlan.Key(nkey.seed(), nkey.publicKey()));
     }
 }

@@ -1,23 +1,52 @@
 package io.stretchc.backups.store;
 
-/**
- * The transfer of an archive failed. The message is half a sentence, in the words of the server if it gave a reason.
- */
+import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.cluster.observe.JetStreamApiError;
+import io.stretchc.language.diag.Messages;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The transfer of an archive failed. The message is a clause, and quotes the server if it gave a reason. */
 public final class TransferException extends Exception {
     private final boolean passing;
+    private final transient @Nullable JetStreamApiError error;
 
-    /**
-     * Creates a fault.
-     *
-     * @param passing whether another attempt may succeed
-     */
-    public TransferException(boolean passing, String message) {
+    private TransferException(String message, boolean retryable, @Nullable JetStreamApiError error) {
         super(message);
-        this.passing = passing;
+        this.passing = retryable;
+        this.error = error;
+    }
+
+    // REMOVE: use TransferException.retryable, permanent or of
+    public TransferException(boolean retryable, String message) {
+        this(message, retryable, null);
+    }
+
+    /** Creates a failure after which another attempt may succeed. */
+    public static TransferException retryable(String message) {
+        return new TransferException(message, /* retryable= */ true, null);
+    }
+
+    public static TransferException permanent(String message) {
+        return new TransferException(message, /* retryable= */ false, null);
+    }
+
+    /** Wraps an error of the JetStream API. It is retryable if its status is 503. */
+    public static TransferException of(JetStreamApiError error) {
+        return new TransferException(Messages.sentence(error.text()), error.isUnavailable(), error);
     }
 
     /** Returns whether another attempt may succeed. */
     public boolean passing() {
         return passing;
+    }
+
+    /** Returns the error that the server reported; empty if the transfer failed for another reason. */
+    public Optional<JetStreamApiError> error() {
+        return Optional.ofNullable(error);
+    }
+
+    public boolean hasError(ErrorCode code) {
+        return error != null && error.is(code);
     }
 }
