@@ -3,23 +3,31 @@ package io.stretchc.recovery.plan;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reason why there is no plan.
+ * A reason why there is no plan. Programs act on the reason and the servers; the texts are for display.
  *
- * @param sentence the fact, with its names and numbers
- * @param wayOut what to do about it; empty if the sentence says it
+ * @param sentence the problem, with its names and numbers
+ * @param wayOut the remedy; empty if the description of the problem contains it
+ * @param serversWithoutStandIn the lost servers for which the topology must declare stand-ins before there can be a
+ *     plan; empty if the refusal is about something else
  */
-public record Refusal(Reason reason, String sentence, String wayOut) {
+public record Refusal(Reason reason, String sentence, String wayOut, List<ServerName> serversWithoutStandIn) {
     private static final Pattern COMMAND = Pattern.compile("`(stretchc (?:plan|status)(?: [^`]*)?)`");
 
+    public Refusal(Reason reason, String sentence, String wayOut) {
+        this(reason, sentence, wayOut, List.of());
+    }
+
     /**
-     * A reason with values as in {@link Messages#text}.
+     * Creates a refusal from a template, which is filled in by {@link Messages#text}.
      *
-     * @param text the fact, and below an empty line what to do about it
+     * @param text the problem, then an empty line, then the remedy
      */
     @FormatMethod
     public static Refusal of(Reason reason, @FormatString String text, @Nullable Object... values) {
@@ -27,20 +35,23 @@ public record Refusal(Reason reason, String sentence, String wayOut) {
         return new Refusal(reason, parts[0], parts.length == 1 ? "" : parts[1]);
     }
 
+    public Refusal withServersWithoutStandIn(List<ServerName> servers) {
+        return new Refusal(reason, sentence, wayOut, servers);
+    }
+
     /**
-     * The same reason with commands that can be typed as they stand.
+     * Returns this refusal with complete commands in its remedy, which the operator can paste into a shell.
      *
-     * @param ending what ends a command about this cluster: the topology and the options of the login
+     * @param arguments what every command for this cluster ends with: the topology file and the connection options
      */
-    public Refusal typed(String ending) {
-        return new Refusal(
-                reason,
-                sentence,
-                COMMAND.matcher(wayOut)
-                        .replaceAll(c -> Matcher.quoteReplacement(
-                                c.group(1).endsWith(" " + ending)
-                                        ? c.group()
-                                        : "`" + c.group(1) + " " + ending + "`")));
+    public Refusal typed(String arguments) {
+        String completed = COMMAND.matcher(wayOut)
+                .replaceAll(match -> Matcher.quoteReplacement("`" + appendOnce(match.group(1), " " + arguments) + "`"));
+        return new Refusal(reason, sentence, completed, serversWithoutStandIn);
+    }
+
+    private static String appendOnce(String command, String suffix) {
+        return command.endsWith(suffix) ? command : command + suffix;
     }
 
     /** The kinds of reasons. */

@@ -177,11 +177,15 @@ public record QuorumChoice(
                                 + declared(missing.get(0))
                                 + ". For servers, `stretchc"
                                 + " arbiter TOPOLOGY --site " + surviving() + "` shows their configurations.";
-                return refused(Reason.RESERVES_MISSING, """
+                Refusal refusal = Refusal.of(Reason.RESERVES_MISSING, """
                         nats-server %s counts the vote of an empty server only if every member votes, so each of the %s lost members
                         needs a stand-in; outside the lost site, the topology declares none for %s.
 
                         %s""", version, lost.size(), missing, next);
+                return new QuorumChoice(
+                        new Strategy(null, ""),
+                        List.of(),
+                        refusal.withServersWithoutStandIn(former ? List.of() : missing));
             }
             String ignored =
                     ServerFact.UNKNOWN_VOTES_IGNORED.isTrueFor(version) ? ", and ignores servers with new names" : "";
