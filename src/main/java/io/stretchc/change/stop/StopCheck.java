@@ -3,11 +3,12 @@ package io.stretchc.change.stop;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.change.stop.Obstacle.Kind;
+import io.stretchc.cluster.safety.QuorumImpact;
+import io.stretchc.cluster.safety.RestartSafety;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
-import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.cluster.status.ShownWord;
@@ -17,10 +18,8 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.release.Quorum;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -30,150 +29,158 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands against stopping servers now. Only groups with a member on one of these servers count, besides the meta
- * group and moves anywhere in the cluster. The health endpoint is not asked: it answers 200 before a server has caught
- * up, and can answer 503 afterwards.
- *
- * @param singles whether streams and consumers with one replica may pause
- * @param found in order; of each kind, only the first about a subject is told
+ * Finds the obstacles to stopping some servers, in one snapshot. {@link RestartSafety} assesses the meta group and the
+ * streams and durable consumers on these servers. This class words its results, and adds the checks that only {@code
+ * ok-to-stop} makes: stream moves anywhere in the cluster, memory storage, leaf nodes and mixed versions.
  */
-public record StopCheck(
-        ResolvedTopology topology,
-        ClusterSnapshot seen,
-        MembershipView who,
-        boolean singles,
-        NavigableSet<Obstacle> found) {
-    /**
-     * The obstacles in one look.
-     *
-     * @param singles whether streams and consumers with one replica may pause
-     */
+public final class StopCheck {
+    private final ResolvedTopology topology;
+    private final ClusterSnapshot snapshot;
+    private final Set<ServerName> stopping;
+    private final Set<StopTolerance> tolerances;
+    private final RestartSafety safety;
+    private final NavigableSet<Obstacle> obstacles = newObstacleSet();
+
+    private StopCheck(
+            ResolvedTopology topology,
+            ClusterSnapshot snapshot,
+            Collection<ServerName> servers,
+            Set<StopTolerance> tolerances) {
+        this.topology = topology;
+        this.snapshot = snapshot;
+        this.stopping = Set.copyOf(servers);
+        this.tolerances = tolerances;
+        this.safety = new RestartSafety(snapshot, servers);
+    }
+
+    /** Returns the obstacles to stopping all the servers at once, ordered by kind and subject. */
+    public static List<Obstacle> findObstacles(
+            ResolvedTopology topology,
+            ClusterSnapshot snapshot,
+            Collection<ServerName> servers,
+            Set<StopTolerance> tolerances) {
+        var check = new StopCheck(topology, snapshot, servers, tolerances);
+        check.checkMetaGroup();
+        snapshot.streams().forEach(check::checkStream);
+        check.checkLeafClusters();
+        check.checkVersions();
+        return List.copyOf(check.obstacles);
+    }
+
+    // REMOVE: findObstacles(topology, snapshot, servers, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE))
     public static List<Obstacle> of(
-            ResolvedTopology topology, ClusterSnapshot seen, Collection<ServerName> servers, boolean singles) {
-        var who = new MembershipView(topology.backbone(), seen);
-        var check = new StopCheck(topology, seen, who, singles, ordered());
-        check.all(new LinkedHashSet<>(servers));
-        return List.copyOf(check.found);
+            ResolvedTopology topology, ClusterSnapshot snapshot, Collection<ServerName> servers, boolean singles) {
+        return findObstacles(
+                topology, snapshot, servers, singles ? Set.of(StopTolerance.SINGLE_REPLICA_PAUSE) : Set.of());
     }
 
-    /** The obstacles over several looks, each told once. */
-    public static List<Obstacle> over(List<List<Obstacle>> looks) {
-        NavigableSet<Obstacle> all = ordered();
-        looks.forEach(all::addAll);
-        return List.copyOf(all);
+    /** Merges the obstacles of several snapshots, keeping the first of each kind and subject. */
+    static List<Obstacle> merge(List<List<Obstacle>> obstaclesPerSnapshot) {
+        NavigableSet<Obstacle> merged = newObstacleSet();
+        obstaclesPerSnapshot.forEach(merged::addAll);
+        return List.copyOf(merged);
     }
 
-    private static NavigableSet<Obstacle> ordered() {
+    private static NavigableSet<Obstacle> newObstacleSet() {
         return new TreeSet<>(Comparator.comparing(Obstacle::kind).thenComparing(Obstacle::subject));
     }
 
-    private void all(Set<ServerName> stopping) {
-        meta(stopping);
-        seen.streams().forEach(s -> stream(s, stopping));
-        leafs(stopping);
-        Census census = Census.of(seen, Census.Roll.of(topology));
-        if (census.mixedVersions()) {
-            String versions = census.versions().stream().map(Object::toString).collect(Collectors.joining(", "));
-            add(Kind.MIXED_VERSIONS, "cluster", """
-                    The servers run different versions: %s. Finish the upgrade with one server at a time, and pass
-                    `--mixed-versions`.""", versions);
-        }
-    }
-
-    private void meta(Set<ServerName> stopping) {
-        MetaGroup meta = seen.meta();
+    private void checkMetaGroup() {
         if (!topology.backbone().hasMetaGroup()) {
             return;
         }
-        if (meta.now().leader() == null) {
-            add(Kind.NO_META_LEADER, "meta group", """
-                    The meta group has no leader. Look with `stretchc status`.""");
-            return;
+        QuorumImpact impact = safety.impactOnMetaGroup();
+        if (impact.hasLeader()) {
+            reportImpact("meta group", "The meta group", snapshot.meta().members(), impact);
+        } else {
+            add(Kind.NO_META_LEADER, "meta group", "The meta group has no leader. Look with `stretchc status`.");
         }
-        group("meta group", "The meta group", meta.members(), meta.size(), stopping, true);
     }
 
-    private void stream(StreamState stream, Set<ServerName> stopping) {
-        String id = Messages.plain(stream.account()) + "/" + Messages.plain(stream.name());
-        String subject = "stream " + id;
+    private void checkStream(StreamState stream) {
+        String path = Messages.plain(stream.account()) + "/" + Messages.plain(stream.name());
+        String subject = "stream " + path;
         String name = "The stream " + Messages.of(stream.name()) + " of " + Messages.of(stream.account());
-        int wanted = stream.config().replicas();
-        int has = stream.members().size();
-        if (has > 0 && wanted > 0 && has != wanted) {
+        int replicas = stream.config().replicas();
+        int peers = stream.members().size();
+        if (peers > 0 && replicas > 0 && peers != replicas) {
             add(Kind.MOVE_IN_FLIGHT, subject, """
-                    %s has %s members for %s [replica|replicas]: it moves, or lacks a replica.""", name, has, wanted);
+                    %s has %s members for %s [replica|replicas]: it moves, or lacks a replica.""", name, peers, replicas);
         }
-        Optional<StreamState.Copy> only = stream.onlyInMemory().filter(c -> stopping.contains(c.server()));
-        if (only.isPresent()) {
-            ServerName server = only.get().server();
-            String edit = "nats stream edit --replicas=3 " + ShownWord.of(stream.name());
-            long lost = only.get().messages();
+        Optional<StreamState.Copy> onlyReplica =
+                stream.onlyInMemory().filter(replica -> stopping.contains(replica.server()));
+        QuorumImpact impact = safety.impactOn(stream);
+        if (onlyReplica.isPresent()) {
+            ServerName server = onlyReplica.get().server();
+            String remedy = "nats stream edit --replicas=3 " + ShownWord.of(stream.name());
+            long messages = onlyReplica.get().messages();
             add(Kind.ONLY_IN_MEMORY, subject, """
                     %s keeps its messages in memory, and only `%s` has them. If `%s` stops, %s [message is|messages are]
-                    lost. First run `%s`.""", name, server, server, lost, edit);
-        } else if (touches(stream.members(), stopping)) {
-            group(subject, name, stream.members(), has, stopping, stream.now().leader() != null);
+                    lost. First run `%s`.""", name, server, server, messages, remedy);
+        } else if (impact.losesPeer()) {
+            reportImpact(subject, name, stream.members(), impact);
         }
-        for (ConsumerState consumer : stream.consumers()) {
-            List<Member> members = consumer.members();
-            if (consumer.durable() && touches(members, stopping)) {
-                String whose =
-                        "The consumer " + Messages.of(consumer.name()) + " of the stream " + Messages.of(stream.name());
-                String which = "consumer " + id + "/" + Messages.plain(consumer.name());
-                group(which, whose, members, members.size(), stopping, consumer.now() != null);
+        stream.consumers().forEach(consumer -> checkConsumer(stream, path, consumer));
+    }
+
+    private void checkConsumer(StreamState stream, String streamPath, ConsumerState consumer) {
+        QuorumImpact impact = safety.impactOn(consumer);
+        if (consumer.durable() && impact.losesPeer()) {
+            String subject = "consumer " + streamPath + "/" + Messages.plain(consumer.name());
+            String name =
+                    "The consumer " + Messages.of(consumer.name()) + " of the stream " + Messages.of(stream.name());
+            reportImpact(subject, name, consumer.members(), impact);
+        }
+    }
+
+    /** Adds the obstacles of one Raft group; {@code name} is the subject of their sentences. */
+    private void reportImpact(String subject, String name, List<Member> peers, QuorumImpact impact) {
+        switch (impact.outcome()) {
+            case SINGLE_REPLICA -> {
+                if (!tolerances.contains(StopTolerance.SINGLE_REPLICA_PAUSE)) {
+                    add(Kind.SINGLE_REPLICA, subject, """
+                            %s has its only copy on `%s` and pauses while that server is down. Pass `--singles-may-pause` if
+                            it may.""", name, peers.get(0).label());
+                }
+            }
+            case NO_LEADER -> add(Kind.NO_QUORUM, subject, "%s has no leader.", name);
+            case LOSES_QUORUM ->
+                add(
+                        Kind.NO_QUORUM,
+                        subject,
+                        "%s would keep %s of %s members that keep up, but needs %s.",
+                        name,
+                        impact.remainingCurrentPeers(),
+                        impact.size(),
+                        impact.quorum());
+            case KEEPS_QUORUM -> {
+                for (Member peer : impact.laggingPeers()) {
+                    add(
+                            Kind.NOT_CURRENT,
+                            subject + " on " + Messages.plain(peer.label()),
+                            "%s is catching up on `%s`: %s entries are missing.",
+                            name,
+                            peer.label(),
+                            peer.now().lag());
+                }
             }
         }
     }
 
-    private boolean touches(List<Member> members, Set<ServerName> stopping) {
-        return members.stream().anyMatch(m -> m.on(stopping) && who.alive(m));
-    }
-
-    /**
-     * A group keeps its quorum if enough members are left that answer and keep up.
-     *
-     * @param led whether it has a leader, whose report of the others counts
-     */
-    private void group(
-            String subject, String name, List<Member> members, int size, Set<ServerName> stopping, boolean led) {
-        if (size == 1) {
-            if (!singles) {
-                add(Kind.SINGLE_REPLICA, subject, """
-                        %s has its only copy on `%s` and pauses while that server is down. Pass `--singles-may-pause` if
-                        it may.""", name, members.get(0).label());
-            }
-            return;
-        }
-        int needed = Quorum.of(size);
-        long current = members.stream()
-                .filter(m -> !m.on(stopping) && who.alive(m) && (!led || m.keepsUp()))
-                .count();
-        if (!led) {
-            add(Kind.NO_QUORUM, subject, "%s has no leader.", name);
-        } else if (current < needed) {
-            add(Kind.NO_QUORUM, subject, """
-                    %s would keep %s of %s members that keep up, but needs %s.""", name, current, size, needed);
-        } else {
-            for (Member m : members.stream().filter(who::lags).toList()) {
-                String where = subject + " on " + Messages.plain(m.label());
-                add(Kind.NOT_CURRENT, where, """
-                        %s is catching up on `%s`: %s entries are missing.""", name, m.label(), m.now().lag());
-            }
-        }
-    }
-
-    /** Leaf clusters name the addresses of the backbone that they connect to. */
-    private void leafs(Set<ServerName> stopping) {
+    /** Checks that each leaf cluster keeps a reachable server among the addresses that it connects to. */
+    private void checkLeafClusters() {
+        var membership = new MembershipView(topology.backbone(), snapshot);
         for (ClusterModel leaf : topology.leafClusters()) {
             for (ClusterModel.LeafRemote remote : leaf.remotes()) {
-                List<ServerModel> reached = topology.backbone().servers().stream()
-                        .filter(s -> remote.addresses().contains(address(s)))
+                List<ServerName> targets = topology.backbone().servers().stream()
+                        .filter(server -> remote.addresses().contains(leafAddress(server)))
+                        .map(ServerModel::name)
                         .toList();
-                boolean cut = reached.stream().anyMatch(s -> stopping.contains(s.name()));
-                boolean left = reached.stream()
-                        .anyMatch(s -> !stopping.contains(s.name())
-                                && who.server(s.name()).isPresent());
-                if (cut && !left) {
+                boolean losesTarget = targets.stream().anyMatch(stopping::contains);
+                boolean keepsTarget = targets.stream()
+                        .anyMatch(server -> !stopping.contains(server)
+                                && membership.server(server).isPresent());
+                if (losesTarget && !keepsTarget) {
                     add(Kind.NO_ADDRESS, "leaf cluster " + Messages.plain(leaf.name()), """
                             The leaf cluster `%s` would have no server of this cluster left to connect to.
                             """, leaf.name());
@@ -182,13 +189,23 @@ public record StopCheck(
         }
     }
 
-    private static @Nullable HostPort address(ServerModel server) {
+    private static @Nullable HostPort leafAddress(ServerModel server) {
         Integer port = server.ports().leaf();
         return port == null ? null : new HostPort(server.host(), port);
     }
 
+    private void checkVersions() {
+        Census census = Census.of(snapshot, Census.Roll.of(topology));
+        if (census.mixedVersions() && !tolerances.contains(StopTolerance.MIXED_VERSIONS)) {
+            String versions = census.versions().stream().map(Object::toString).collect(Collectors.joining(", "));
+            add(Kind.MIXED_VERSIONS, "cluster", """
+                    The servers run different versions: %s. Finish the upgrade with one server at a time, and pass
+                    `--mixed-versions`.""", versions);
+        }
+    }
+
     @FormatMethod
     private void add(Kind kind, String subject, @FormatString String text, Object... values) {
-        found.add(new Obstacle(kind, subject, Messages.text(text, values)));
+        obstacles.add(new Obstacle(kind, subject, Messages.text(text, values)));
     }
 }

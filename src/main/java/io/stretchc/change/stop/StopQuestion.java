@@ -8,61 +8,75 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Whether servers can be stopped now, asked over several observations.
+ * Decides whether servers can be stopped now. An obstacle in any of the snapshots counts.
  *
- * @param looks the observations, the oldest first
- * @param singles whether streams and consumers with one replica may pause
- * @param mixed whether the servers may run different versions, as during an upgrade
+ * @param snapshots the snapshots, oldest first
  */
-public record StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> looks, boolean singles, boolean mixed) {
-    /** What stands against stopping all of these servers at once. */
-    public List<Obstacle> obstacles(List<ServerName> servers) {
-        return StopCheck.over(looks.stream()
-                .map(s -> StopCheck.of(topology, s, servers, singles).stream()
-                        .filter(o -> !mixed || o.kind() != Obstacle.Kind.MIXED_VERSIONS)
-                        .toList())
-                .toList());
+public record StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> snapshots, Set<StopTolerance> tolerances) {
+
+    // REMOVE: the canonical constructor, with a Set<StopTolerance>
+    public StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> snapshots, boolean singles, boolean mixed) {
+        this(
+                topology,
+                snapshots,
+                Stream.of(StopTolerance.values())
+                        .filter(t -> t == StopTolerance.MIXED_VERSIONS ? mixed : singles)
+                        .collect(Collectors.toSet()));
     }
 
     /**
-     * Answers for these servers, and is content with fewer of them.
+     * Answers for the servers, or for a subset of them if they cannot all stop at once.
      *
-     * @param enough number of servers that suffice
+     * @param sufficientCount the number of servers that the operator wants to stop at least
      */
-    public StopAnswer answer(List<ServerName> servers, int enough) {
+    public StopAnswer answer(List<ServerName> servers, int sufficientCount) {
         List<Obstacle> obstacles = obstacles(servers);
-        List<ServerName> atOnce = obstacles.isEmpty() ? servers : atOnce(servers, enough);
-        ClusterSnapshot now = looks.get(looks.size() - 1);
+        List<ServerName> stoppable = obstacles.isEmpty() ? servers : findStoppableSubset(servers, sufficientCount);
         String cluster = topology.backbone().name();
-        if (atOnce.size() < Math.min(enough, servers.size())) {
-            return new StopAnswer(cluster, servers, looks.size(), obstacles, atOnce, 0, 0);
+        if (stoppable.size() < Math.min(sufficientCount, servers.size())) {
+            return new StopAnswer(cluster, servers, snapshots.size(), obstacles, stoppable, 0, 0);
         }
-        long tight = now.streams().stream()
+        ClusterSnapshot latest = snapshots.get(snapshots.size() - 1);
+        long streamsWithoutTolerance = latest.streams().stream()
                 .map(StreamState::members)
-                .filter(m -> m.size() > 1 && m.stream().anyMatch(s -> s.on(atOnce)))
-                .filter(m -> margin(m, m.size(), atOnce) == 0)
+                .filter(peers -> peers.size() > 1 && peers.stream().anyMatch(peer -> peer.on(stoppable)))
+                .filter(peers -> faultTolerance(peers, peers.size(), stoppable) == 0)
                 .count();
-        int margin = margin(now.meta().members(), now.meta().size(), atOnce);
-        return new StopAnswer(cluster, atOnce, looks.size(), List.of(), atOnce, margin, (int) tight);
+        int metaTolerance =
+                faultTolerance(latest.meta().members(), latest.meta().size(), stoppable);
+        return new StopAnswer(cluster, stoppable, snapshots.size(), List.of(), stoppable, metaTolerance, (int)
+                streamsWithoutTolerance);
     }
 
-    /** How many more members a group can lose once servers are stopped. */
-    private static int margin(List<Member> members, int size, List<ServerName> stopped) {
-        long left = members.stream().filter(m -> m.keepsUp() && !m.on(stopped)).count();
-        return Math.max(0, (int) left - Quorum.of(size));
+    /** Returns the obstacles to stopping all the servers at once. */
+    public List<Obstacle> obstacles(List<ServerName> servers) {
+        return StopCheck.merge(snapshots.stream()
+                .map(snapshot -> StopCheck.findObstacles(topology, snapshot, servers, tolerances))
+                .toList());
     }
 
-    /** The servers are added one by one in their order, as long as nothing stands against it. */
-    private List<ServerName> atOnce(List<ServerName> servers, int most) {
-        var set = new ArrayList<ServerName>();
-        for (ServerName s : servers) {
-            set.add(s);
-            if (set.size() > most || !obstacles(set).isEmpty()) {
-                set.remove(s);
+    /** Returns how many more peers a group can lose once the servers are stopped. */
+    private static int faultTolerance(List<Member> peers, int size, List<ServerName> stopped) {
+        long remaining = peers.stream()
+                .filter(peer -> peer.keepsUp() && !peer.on(stopped))
+                .count();
+        return Math.max(0, (int) remaining - Quorum.of(size));
+    }
+
+    /** Adds the servers one by one, in the given order, and skips each that causes an obstacle. */
+    private List<ServerName> findStoppableSubset(List<ServerName> servers, int maxCount) {
+        var subset = new ArrayList<ServerName>();
+        for (ServerName server : servers) {
+            subset.add(server);
+            if (subset.size() > maxCount || !obstacles(subset).isEmpty()) {
+                subset.remove(server);
             }
         }
-        return set;
+        return subset;
     }
 }

@@ -1,11 +1,13 @@
 package io.stretchc.change.stop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.stretchc.change.stop.Obstacle.Kind;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +23,7 @@ class StopCheckTest {
     void twoServersOfOneStreamCannotBeStoppedAtOnce() {
         assertThat(of(World.healthy(), "us_1", "us_2"))
                 .extracting(Obstacle::kind, Obstacle::subject)
-                .contains(org.assertj.core.groups.Tuple.tuple(Kind.NO_QUORUM, "stream APP/foo"));
+                .contains(tuple(Kind.NO_QUORUM, "stream APP/foo"));
         assertThat(kinds(World.healthy(), "us_1", "us_3")).isEmpty();
     }
 
@@ -73,9 +75,13 @@ class StopCheckTest {
         world.with("single", single);
 
         assertThat(of(world, "us_3"))
-                .extracting(Obstacle::text)
-                .anyMatch(t -> t.contains("The stream `single` of `APP` has its only copy on `us_3`"));
-        assertThat(StopCheck.of(World.TOPOLOGY, world.look(), List.of(new ServerName("us_3")), true))
+                .extracting(Obstacle::kind, Obstacle::subject)
+                .contains(tuple(Kind.SINGLE_REPLICA, "stream APP/single"));
+        assertThat(StopCheck.findObstacles(
+                        World.TOPOLOGY,
+                        world.look(),
+                        List.of(new ServerName("us_3")),
+                        Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .isEmpty();
         assertThat(kinds(world, "us_1")).isEmpty();
     }
@@ -88,7 +94,11 @@ class StopCheckTest {
         cache.storage = "memory";
         world.with("cache", cache);
 
-        assertThat(StopCheck.of(World.TOPOLOGY, world.look(), List.of(new ServerName("us_3")), true))
+        assertThat(StopCheck.findObstacles(
+                        World.TOPOLOGY,
+                        world.look(),
+                        List.of(new ServerName("us_3")),
+                        Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .extracting(Obstacle::kind)
                 .containsExactly(Kind.ONLY_IN_MEMORY);
     }
@@ -114,7 +124,7 @@ class StopCheckTest {
         var behind = new Obstacle(Kind.NOT_CURRENT, "stream APP/foo on us_2", "3 entries are missing");
         var further = new Obstacle(Kind.NOT_CURRENT, "stream APP/foo on us_2", "9 entries are missing");
 
-        assertThat(StopCheck.over(List.of(List.of(), List.of(behind), List.of(further))))
+        assertThat(StopCheck.merge(List.of(List.of(), List.of(behind), List.of(further))))
                 .containsExactly(behind);
     }
 
@@ -123,7 +133,7 @@ class StopCheckTest {
         World world = World.healthy();
         List<ServerName> site =
                 Stream.of("us_1", "us_2", "us_3").map(ServerName::new).toList();
-        var question = new StopQuestion(World.TOPOLOGY, List.of(world.look()), false, false);
+        var question = new StopQuestion(World.TOPOLOGY, List.of(world.look()), Set.of());
 
         assertThat(question.answer(site, 3).yes()).isFalse();
         assertThat(question.answer(site, 3).servers()).isEqualTo(site);
@@ -155,10 +165,10 @@ class StopCheckTest {
     }
 
     private static List<Obstacle> of(World world, String... servers) {
-        return StopCheck.of(
+        return StopCheck.findObstacles(
                 World.TOPOLOGY,
                 world.look(),
                 Stream.of(servers).map(ServerName::new).toList(),
-                false);
+                Set.of());
     }
 }

@@ -1,0 +1,100 @@
+package io.stretchc.cluster.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.World;
+import io.stretchc.language.topology.ServerName;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The restart of {@code us_1}, which has a replica of the stream {@code foo} and of its consumer {@code dur}. */
+class RestartSafetyTest {
+    private static final ServerName RESTARTING = new ServerName("us_1");
+
+    private final World world = World.healthy();
+
+    @Test
+    void aHealthyClusterAllowsARestart() {
+        assertThat(RestartSafety.of(world.look(), RESTARTING).allowsRestart()).isTrue();
+    }
+
+    @Test
+    void aLaggingStreamReplicaOnAnotherServerDelaysTheRestart() {
+        world.stream("foo").behind.add("us_2");
+
+        assertThat(RestartSafety.of(world.look(), RESTARTING).allowsRestart()).isFalse();
+    }
+
+    @Test
+    void aMetaGroupWithoutALeaderDelaysTheRestart() {
+        assertThat(RestartSafety.of(world.leaderless().look(), RESTARTING).allowsRestart())
+                .isFalse();
+    }
+
+    @Test
+    void aLaggingConsumerReplicaOnAnotherServerDelaysTheRestart() {
+        RestartSafety safety = withLaggingConsumerReplica("us_2");
+
+        assertThat(safety.allowsRestart()).isFalse();
+        assertThat(safety.findBlockingConsumers()).containsExactly("APP/foo/dur");
+    }
+
+    @Test
+    void aLaggingConsumerReplicaOnTheRestartingServerDoesNotDelayTheRestart() {
+        assertThat(withLaggingConsumerReplica("us_1").allowsRestart()).isTrue();
+    }
+
+    @Test
+    void aConsumerWithOneReplicaDoesNotDelayTheRestart() {
+        world.stream("foo").consumerMembers = List.of("us_1");
+
+        assertThat(RestartSafety.of(world.look(), RESTARTING).allowsRestart()).isTrue();
+    }
+
+    @Test
+    void aConsumerWithTwoReplicasDelaysTheRestartOnlyWhileTheOtherOneLags() {
+        world.stream("foo").consumerMembers = List.of("us_1", "emea_1");
+
+        assertThat(RestartSafety.of(world.look(), RESTARTING).allowsRestart()).isTrue();
+        assertThat(withLaggingConsumerReplica("emea_1").allowsRestart()).isFalse();
+    }
+
+    @Test
+    void aConsumerWithoutALeaderDoesNotDelayTheRestart() {
+        world.stream("foo").consumerLed = false;
+
+        assertThat(withLaggingConsumerReplica("us_2").allowsRestart()).isTrue();
+    }
+
+    @Test
+    void aConsumerWhoseLeaderHasLostItsFollowersDoesNotDelayTheRestart() {
+        world.stream("foo").consumerMembers = List.of("us_1", "us_3", "emea_3");
+
+        assertThat(RestartSafety.of(world.killed("us_3", "emea_3").look(), RESTARTING)
+                        .findBlockingConsumers())
+                .isEmpty();
+    }
+
+    @Test
+    void aConsumerWithAPeerThatIsDownDelaysTheRestart() {
+        world.stream("foo").consumerMembers = List.of("us_1", "emea_1", "us_3");
+
+        assertThat(RestartSafety.of(world.killed("us_3").look(), RESTARTING).findBlockingConsumers())
+                .containsExactly("APP/foo/dur");
+    }
+
+    @Test
+    void aConsumerWithAStalePeerDoesNotDelayTheRestart() {
+        world.stream("foo").consumerMembers = List.of("us_1", "emea_1", "removed_1");
+
+        assertThat(RestartSafety.of(world.look(), RESTARTING).allowsRestart()).isTrue();
+    }
+
+    private RestartSafety withLaggingConsumerReplica(String server) {
+        ClusterSnapshot snapshot = world.look()
+                .replacing((group, peer) ->
+                        !group.consumer().isEmpty() && peer.is(new ServerName(server)) ? peer.keepingUp(false) : peer);
+        return RestartSafety.of(snapshot, RESTARTING);
+    }
+}
