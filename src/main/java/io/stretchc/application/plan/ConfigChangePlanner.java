@@ -140,13 +140,15 @@ public record ConfigChangePlanner(Console console, @Nullable String from, List<S
         }
         ResolvedTopology before =
                 TopologyLoader.read(console, old, after.backbone().version());
-        List<ServerName> leafs = comparison.leafServers(before, after);
+        List<ServerName> leafs = comparison.changedLeafServers(before, after);
         if (!leafs.isEmpty()) {
             console.say("The plan does not change " + Messages.all(leafs)
                     + ", which are servers of leaf clusters. Give them their new configurations one at a time:"
                     + " `stretchc diff` says which of them restart.");
         }
-        Warning.files(before.backbone(), after.backbone()).map(Warning::text).ifPresent(console::say);
+        Warning.ofNewSecretFiles(before.backbone(), after.backbone())
+                .map(Warning::text)
+                .ifPresent(console::say);
         ResolvedTopology ran = ReplacementResolver.of(before, seen).topology();
         List<ServerName> former = silent(ran, seen);
         List<ServerName> givenUp =
@@ -357,10 +359,10 @@ public record ConfigChangePlanner(Console console, @Nullable String from, List<S
             List<StreamsAtRisk> risks = StreamsAtRisk.of(seen, after, changes);
             if (!risks.isEmpty()) {
                 throw new Obstacle(risks.stream()
-                        .map(r -> new Refusal(Refusal.Reason.CHANGE, r.sentence(), r.wayOut()))
+                        .map(r -> new Refusal(Refusal.Reason.CHANGE, r.sentence(), r.remedy()))
                         .toArray(Refusal[]::new));
             }
-            var obstacles = new ArrayList<>(TopologyComparison.obstacles(changes));
+            var obstacles = new ArrayList<>(TopologyComparison.findRolloutObstacles(changes));
             changes.forEach(c -> c.sharesAddressWith()
                     .filter(former -> seen.server(former).isPresent())
                     .ifPresent(
@@ -386,7 +388,7 @@ public record ConfigChangePlanner(Console console, @Nullable String from, List<S
             reload.addAll(of(retagged));
             reload.removeAll(restart);
             List<ServerName> reroute = changes.stream()
-                    .filter(ServerChange::reroutes)
+                    .filter(ServerChange::changesOnlyRoutes)
                     .map(ServerChange::name)
                     .filter(n -> reload.contains(n) && !retagged.contains(n))
                     .sorted()
@@ -408,7 +410,7 @@ public record ConfigChangePlanner(Console console, @Nullable String from, List<S
         return changes.stream()
                 .flatMap(c -> Stream.concat(
                         c.settings().stream().map(s -> s.change().name()),
-                        c.accounts() ? Stream.of("accounts") : Stream.of()))
+                        c.accountsChange() ? Stream.of("accounts") : Stream.of()))
                 .distinct()
                 .sorted()
                 .toList();

@@ -68,7 +68,7 @@ public final class RecoveryPreviews {
         for (LossCase site : LossCase.ofSites(topology)) {
             recovery.plan(site).ifPresent(result -> plans.put(site.name(), result));
         }
-        SurvivalTable table = survival(topology, null, site -> ForeseenRecovery.told(plans.get(site.name())));
+        SurvivalTable table = survival(topology, null, site -> ForeseenRecovery.summarize(plans.get(site.name())));
         var files = new ArrayList<ConfigFile>();
         files.add(new ConfigFile(directory + "/survival.md", MarkdownSurvival.render(table)));
         plans.forEach((site, result) -> {

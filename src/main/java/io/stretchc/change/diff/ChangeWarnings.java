@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** What a reviewer must know before a change is applied. */
 final class ChangeWarnings {
-    private static final Pattern ADDRESSES =
+    private static final Pattern ADDRESS_SETTINGS =
             Pattern.compile("((cluster|leafnodes|gateway|websocket)\\.)?(listen|advertise)|client_advertise");
 
-    private final List<Warning> found = new ArrayList<>();
+    private final List<Warning> warnings = new ArrayList<>();
 
     private ChangeWarnings() {}
 
@@ -39,96 +39,100 @@ final class ChangeWarnings {
             List<ServerChange> servers,
             List<TopologyDiff.Accounts> accounts,
             List<StreamChange> streams) {
-        var warnings = new ChangeWarnings();
-        StreamsAtRisk.of(before, after, servers).forEach(s -> warnings.found.add(s.warning()));
-        warnings.cluster(before, after);
-        warnings.members(servers);
-        warnings.found.addAll(routes(servers));
-        Warning.files(before.backbone(), after.backbone()).ifPresent(warnings.found::add);
+        var collector = new ChangeWarnings();
+        StreamsAtRisk.of(before, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
+        collector.checkClusterSettings(before, after);
+        collector.checkMembership(servers);
+        collector.warnings.addAll(routeWarnings(servers));
+        Warning.ofNewSecretFiles(before.backbone(), after.backbone()).ifPresent(collector.warnings::add);
         if (!before.backbone().routes().equals(after.backbone().routes())) {
-            RouteLogin.changed(after.backbone()).ifPresent(t -> warnings.found.add(new Warning(Warning.Kind.FILES, t)));
+            RouteLogin.changed(after.backbone())
+                    .ifPresent(t -> collector.warnings.add(new Warning(Warning.Kind.FILES, t)));
         }
-        warnings.settings(servers);
-        warnings.limits(servers, accounts);
-        warnings.streams(streams, after.backbone().version());
-        return warnings.found;
+        collector.checkAddresses(servers);
+        collector.checkLimits(servers, accounts);
+        collector.checkStreams(streams, after.backbone().version());
+        return collector.warnings;
     }
 
     /** The same for a cluster that was seen. */
     static List<Warning> of(
-            ClusterSnapshot seen, ResolvedTopology after, List<ServerChange> servers, List<StreamChange> streams) {
-        var warnings = new ChangeWarnings();
-        StreamsAtRisk.of(seen, after, servers).forEach(s -> warnings.found.add(s.warning()));
-        if (!seen.cluster().isEmpty()) { // a server that runs alone reports none
-            warnings.name(seen.cluster(), after.backbone().name());
+            ClusterSnapshot snapshot, ResolvedTopology after, List<ServerChange> servers, List<StreamChange> streams) {
+        var collector = new ChangeWarnings();
+        StreamsAtRisk.of(snapshot, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
+        if (!snapshot.cluster().isEmpty()) { // a server that runs alone reports none
+            collector.checkClusterName(snapshot.cluster(), after.backbone().name());
         }
-        warnings.members(servers);
-        warnings.streams(streams, seen.release().orElse(null));
-        return warnings.found;
+        collector.checkMembership(servers);
+        collector.checkStreams(streams, snapshot.release().orElse(null));
+        return collector.warnings;
     }
 
-    private void streams(List<StreamChange> streams, @Nullable ServerVersion declared) {
+    private void checkStreams(List<StreamChange> streams, @Nullable ServerVersion declared) {
         ServerVersion version = declared == null ? KnownReleases.newest() : declared;
-        var fixed = new TreeMap<String, List<String>>();
+        var streamsByImmutableSetting = new TreeMap<String, List<String>>();
         streams.forEach(s -> s.settings().stream()
                 .filter(c -> !StreamUpdateRules.accepts(c, version))
-                .forEach(c ->
-                        fixed.computeIfAbsent(c.name(), k -> new ArrayList<>()).add(s.account() + "/" + s.name())));
-        fixed.forEach((setting, names) -> add(Warning.Kind.LIMITS, """
+                .forEach(c -> streamsByImmutableSetting
+                        .computeIfAbsent(c.name(), k -> new ArrayList<>())
+                        .add(s.account() + "/" + s.name())));
+        streamsByImmutableSetting.forEach((setting, names) -> add(Warning.Kind.LIMITS, """
                 nats-server %s does not change `%s` of a stream, so `stretchc plan` refuses the change of %s. Declare the value
                 that [it has|they have]. Or create a stream with another name, copy the messages into it (`sources`), and then
                 delete the old one.""", version, setting, names));
-        List<String> shorter = streams.stream()
+        List<String> truncated = streams.stream()
                 .filter(s -> s.settings().stream()
                         .anyMatch(c -> StreamUpdateRules.mayDeleteMessages(c, Long.MAX_VALUE, Long.MAX_VALUE)))
                 .map(s -> s.account() + "/" + s.name())
                 .toList();
-        if (!shorter.isEmpty()) {
+        if (!truncated.isEmpty()) {
             add(Warning.Kind.LIMITS, """
                     nats-server deletes the messages that are beyond the new limits of %s, as soon as the change is
-                    applied. `stretchc backup` keeps them.""", Messages.all(shorter));
+                    applied. `stretchc backup` keeps them.""", Messages.all(truncated));
         }
     }
 
-    private void name(String name, String other) {
-        if (!name.equals(other)) {
+    private void checkClusterName(String name, String newName) {
+        if (!name.equals(newName)) {
             add(Warning.Kind.CLUSTER_NAME, """
                     The name of the cluster changes from `%s` to `%s`. Servers accept that and then no longer find their
                     streams. Keep the name; for another one, build a new cluster beside this one and move the streams
-                    there.""", name, other);
+                    there.""", name, newName);
         }
     }
 
-    private void cluster(ResolvedTopology before, ResolvedTopology after) {
-        name(before.backbone().name(), after.backbone().name());
+    private void checkClusterSettings(ResolvedTopology before, ResolvedTopology after) {
+        checkClusterName(before.backbone().name(), after.backbone().name());
         String domain = Objects.requireNonNullElse(before.backbone().domain(), "");
-        String next = Objects.requireNonNullElse(after.backbone().domain(), "");
-        if (!domain.equals(next)) {
+        String newDomain = Objects.requireNonNullElse(after.backbone().domain(), "");
+        if (!domain.equals(newDomain)) {
             add(Warning.Kind.DOMAIN, """
                     The JetStream domain changes from %s to %s. Mirrors, sources and clients that name the old
-                    domain no longer reach the streams. Change them in the same hour.""", named(domain), named(next));
+                    domain no longer reach the streams. Change them in the same hour.""", quoteOrNone(domain), quoteOrNone(newDomain));
         }
         String tag = before.backbone().uniqueTag().prefix();
-        String other = after.backbone().uniqueTag().prefix();
-        if (!tag.equals(other)) {
+        String newTag = after.backbone().uniqueTag().prefix();
+        if (!tag.equals(newTag)) {
             add(Warning.Kind.UNIQUE_TAG, """
                     The unique tag changes from %s to %s. When a stream is placed, only the value of the meta leader
                     counts. Create and move no stream until all servers were restarted, and restart the meta leader
-                    last.""", named(tag), named(other));
+                    last.""", quoteOrNone(tag), quoteOrNone(newTag));
         }
         ServerVersion version = before.backbone().version();
-        ServerVersion to = after.backbone().version();
-        if (version != null && to != null && !version.equals(to)) {
-            String how = Upgrades.isUpgrade(version, to) ? upgrade(version, to) : Messages.joined("""
+        ServerVersion newVersion = after.backbone().version();
+        if (version != null && newVersion != null && !version.equals(newVersion)) {
+            String advice = Upgrades.isUpgrade(version, newVersion)
+                    ? describeUpgrade(version, newVersion)
+                    : Messages.joined("""
                     Servers of an older release do not serve streams and consumers with settings that only the newer one
                     has, so restart one first, and look at its streams.""");
             add(Warning.Kind.RELEASE, """
                     The release changes from %s to %s. %s Create, scale and move no stream until all servers run %s.
-                    """, version, to, how, to);
+                    """, version, newVersion, advice, newVersion);
         }
     }
 
-    private static String upgrade(ServerVersion from, ServerVersion to) {
+    private static String describeUpgrade(ServerVersion from, ServerVersion to) {
         List<ServerVersion> path = Upgrades.path(from, to);
         String first = "`stretchc plan --release " + to + "` restarts one server at a time, the meta leader last.";
         if (path.size() == 1) {
@@ -140,16 +144,18 @@ final class ChangeWarnings {
                 """, first, path.get(0), from, to, harm);
     }
 
-    private static String named(String value) {
+    private static String quoteOrNone(String value) {
         return value.isEmpty() ? "none" : Messages.of(value);
     }
 
-    private void members(List<ServerChange> servers) {
+    private void checkMembership(List<ServerChange> servers) {
         long renamed = count(servers, Effect.RENAMED);
         long joining = count(servers, Effect.NEW) + renamed;
         long leaving = count(servers, Effect.GONE) + renamed;
         if (renamed > 0
-                && servers.stream().filter(s -> s.effect() == Effect.RENAMED).allMatch(ServerChange::comesBack)) {
+                && servers.stream()
+                        .filter(s -> s.effect() == Effect.RENAMED)
+                        .allMatch(ServerChange::isNextGeneration)) {
             add(Warning.Kind.MEMBERSHIP, """
                     These are the names that a plan gives to the servers of a site that comes back. If it has done so,
                     they run already, and nothing else changes.""");
@@ -167,9 +173,9 @@ final class ChangeWarnings {
                     current.""", joining, leaving);
         }
         List<ServerChange> rerouted = servers.stream()
-                .filter(s -> s.effect() == Effect.RELOAD && s.changes("cluster.routes"))
+                .filter(s -> s.effect() == Effect.RELOAD && s.changesSetting("cluster.routes"))
                 .toList();
-        if (leaving > 0 && !rerouted.stream().allMatch(ServerChange::reroutes)) {
+        if (leaving > 0 && !rerouted.stream().allMatch(ServerChange::changesOnlyRoutes)) {
             add(Warning.Kind.MEMBERSHIP, """
                     Servers read a new list of routes together with other settings, while servers that the list no
                     longer has still run. Their routes are closed, and streams can pause for some seconds. To avoid
@@ -191,7 +197,7 @@ final class ChangeWarnings {
      * (2.12.15, 2.15.3; 2.10.27 kept them), and one that restarted with a new CA and certificate, or with TLS, had none on any
      * of these; with each of the steps that these sentences name, all routes stayed.
      */
-    static List<Warning> routes(List<ServerChange> servers) {
+    static List<Warning> routeWarnings(List<ServerChange> servers) {
         var changed = new TreeSet<String>();
         servers.forEach(s -> s.settings().forEach(j -> changed.add(j.change().kind())));
         var warnings = new ArrayList<Warning>();
@@ -217,40 +223,41 @@ final class ChangeWarnings {
         return warnings;
     }
 
-    private void settings(List<ServerChange> servers) {
-        List<ServerName> moved = servers.stream()
+    private void checkAddresses(List<ServerChange> servers) {
+        List<ServerName> readdressed = servers.stream()
                 .filter(s -> s.settings().stream()
-                        .anyMatch(j -> ADDRESSES.matcher(j.change().kind()).matches()))
+                        .anyMatch(
+                                j -> ADDRESS_SETTINGS.matcher(j.change().kind()).matches()))
                 .map(ServerChange::name)
                 .toList();
-        if (!moved.isEmpty()) {
+        if (!readdressed.isEmpty()) {
             add(Warning.Kind.ADDRESSES, """
                     Addresses change on %s. Give clients, contexts, leaf nodes and gateways the new ones before the old
-                    ones close.""", moved);
+                    ones close.""", readdressed);
         }
     }
 
-    private void limits(List<ServerChange> servers, List<TopologyDiff.Accounts> accounts) {
+    private void checkLimits(List<ServerChange> servers, List<TopologyDiff.Accounts> accounts) {
         Map<SettingChange, List<ServerName>> lowered = new LinkedHashMap<>();
         for (ServerChange server : servers) {
             server.settings().stream()
                     .map(Judged::change)
-                    .filter(ChangeWarnings::shrinks)
+                    .filter(ChangeWarnings::isLoweredLimit)
                     .forEach(c ->
                             lowered.computeIfAbsent(c, k -> new ArrayList<>()).add(server.name()));
         }
-        lowered.forEach((c, names) -> shrinks(c, " on " + Messages.all(names)));
+        lowered.forEach((c, names) -> warnOfLoweredLimit(c, " on " + Messages.all(names)));
         accounts.forEach(a -> a.settings().stream()
                 .map(Judged::change)
-                .filter(ChangeWarnings::shrinks)
-                .forEach(c -> shrinks(c, " in " + Messages.of(a.cluster()))));
+                .filter(ChangeWarnings::isLoweredLimit)
+                .forEach(c -> warnOfLoweredLimit(c, " in " + Messages.of(a.cluster()))));
     }
 
-    private static boolean shrinks(SettingChange change) {
+    private static boolean isLoweredLimit(SettingChange change) {
         return change.how() == SettingChange.How.LOWERED && change.name().contains("max_");
     }
 
-    private void shrinks(SettingChange change, String where) {
+    private void warnOfLoweredLimit(SettingChange change, String where) {
         String before = change.written(change.before());
         String after = change.written(change.after());
         add(Warning.Kind.LIMITS, """
@@ -260,6 +267,6 @@ final class ChangeWarnings {
 
     @FormatMethod
     private void add(Warning.Kind kind, @FormatString String text, Object... values) {
-        found.add(Warning.of(kind, text, values));
+        warnings.add(Warning.of(kind, text, values));
     }
 }

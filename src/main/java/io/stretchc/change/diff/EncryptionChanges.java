@@ -21,34 +21,34 @@ import org.jspecify.annotations.Nullable;
 final class EncryptionChanges {
     private static final String KEY_LOST = "jetstream.encryption";
     private static final String KEY_UNVERIFIED = "jetstream.encryption_unverified";
-    private static final Set<String> KEY = Set.of("key", "ek", "encryption_key", "tpm");
-    private static final Set<String> PREVIOUS_KEY = Set.of("prev_key", "prev_ek", "prev_encryption_key");
+    private static final Set<String> KEY_SETTINGS = Set.of("key", "ek", "encryption_key", "tpm");
+    private static final Set<String> PREVIOUS_KEY_SETTINGS = Set.of("prev_key", "prev_ek", "prev_encryption_key");
 
     private EncryptionChanges() {}
 
     /** The loss of the key between two configurations of a server; empty if it can still read its store. */
     static Optional<Judged> between(ConfBlock before, ConfBlock after) {
-        Object old = setting(before, KEY);
-        Object key = setting(after, KEY);
+        Object old = findSetting(before, KEY_SETTINGS);
+        Object key = findSetting(after, KEY_SETTINGS);
         if (old == null || !after.containsKey("jetstream")) {
             return Optional.empty();
         }
         if (key == null) {
-            return Optional.of(change(KEY_LOST, How.REMOVED));
+            return Optional.of(keyChange(KEY_LOST, How.REMOVED));
         }
-        boolean kept = mayBeSame(old, key) || mayBeSame(old, setting(after, PREVIOUS_KEY));
-        return kept ? Optional.empty() : Optional.of(change(KEY_LOST, How.CHANGED));
+        boolean kept = mayBeSame(old, key) || mayBeSame(old, findSetting(after, PREVIOUS_KEY_SETTINGS));
+        return kept ? Optional.empty() : Optional.of(keyChange(KEY_LOST, How.CHANGED));
     }
 
     /** For a server whose configuration differs in an unknown setting, which may be the key; empty without encryption. */
     static Optional<Judged> unverified(ConfBlock after) {
-        return Optional.ofNullable(setting(after, KEY)).map(key -> change(KEY_UNVERIFIED, How.CHANGED));
+        return Optional.ofNullable(findSetting(after, KEY_SETTINGS)).map(key -> keyChange(KEY_UNVERIFIED, How.CHANGED));
     }
 
     /** Why no plan makes these changes. */
     static List<Warning> warnings(List<ServerChange> servers) {
         var warnings = new ArrayList<Warning>();
-        List<ServerName> lost = affected(servers, KEY_LOST);
+        List<ServerName> lost = affectedServers(servers, KEY_LOST);
         if (!lost.isEmpty()) {
             warnings.add(Warning.of(Warning.Kind.STREAMS, """
                     %s could no longer read [its store|their stores]: the JetStream encryption key is removed or replaced.
@@ -56,7 +56,7 @@ final class EncryptionChanges {
                     then remove `prev_key`. To end encryption, add new servers without a key, and then remove the old
                     ones.""", lost));
         }
-        List<ServerName> unverified = affected(servers, KEY_UNVERIFIED);
+        List<ServerName> unverified = affectedServers(servers, KEY_UNVERIFIED);
         if (!unverified.isEmpty()) {
             warnings.add(Warning.of(Warning.Kind.STREAMS, """
                     %s may be unable to read [its store|their stores] after a restart: the configuration differs in a setting
@@ -66,9 +66,9 @@ final class EncryptionChanges {
         return warnings;
     }
 
-    private static List<ServerName> affected(List<ServerChange> servers, String kind) {
+    private static List<ServerName> affectedServers(List<ServerChange> servers, String kind) {
         return servers.stream()
-                .filter(s -> s.changes(kind))
+                .filter(s -> s.changesSetting(kind))
                 .map(ServerChange::name)
                 .toList();
     }
@@ -78,7 +78,7 @@ final class EncryptionChanges {
         return old.equals(key) || (old instanceof String && key instanceof ConfBlock.Unset);
     }
 
-    private static @Nullable Object setting(ConfBlock configuration, Set<String> names) {
+    private static @Nullable Object findSetting(ConfBlock configuration, Set<String> names) {
         return configuration.block("jetstream").entrySet().stream()
                 .filter(entry -> names.contains(entry.getKey().toLowerCase(Locale.ROOT)))
                 .map(Map.Entry::getValue)
@@ -86,7 +86,7 @@ final class EncryptionChanges {
                 .orElse(null);
     }
 
-    private static Judged change(String kind, How how) {
+    private static Judged keyChange(String kind, How how) {
         return new Judged(
                 new SettingChange(kind, kind, how, "(the key in use)", ""),
                 new ReloadTable.Verdict(false, "the store is unreadable without its key"));

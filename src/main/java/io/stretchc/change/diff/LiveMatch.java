@@ -28,8 +28,8 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
 
     /** Compares each server of the topology that runs. */
     public static Map<ServerName, LiveMatch> of(
-            TopologyComparison tools, ClusterSnapshot seen, ResolvedTopology topology) {
-        var comparison = new SnapshotComparison(tools, seen, topology, null);
+            TopologyComparison topologyComparison, ClusterSnapshot snapshot, ResolvedTopology topology) {
+        var comparison = new SnapshotComparison(topologyComparison, snapshot, topology, null);
         var matches = new TreeMap<ServerName, LiveMatch>();
         for (ServerChange change : comparison.servers()) {
             if (change.effect() == Effect.NONE) {
@@ -63,7 +63,7 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
         ServerChange merged = declared;
         for (Judged observed : difference.settings()) {
             if (declared.settings().stream().noneMatch(known -> known.change().equals(observed.change()))) {
-                merged = merged.with(observed);
+                merged = merged.withSetting(observed);
             }
         }
         return merged;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster that it belongs to
  * @param settings the settings that differ, with what a running server does about each; those of the accounts are not
  * among them, since all servers share them
- * @param accounts whether accounts change as well
+ * @param accountsChange whether accounts change as well
  * @param former the server that it seems to be under a new name; null if it is none
  */
 public record ServerChange(
@@ -26,7 +26,7 @@ public record ServerChange(
         String cluster,
         Effect effect,
         List<Judged> settings,
-        boolean accounts,
+        boolean accountsChange,
         @Nullable Former former) {
     /** The setting that no running cluster can change: servers take it by a reload, and then belong to another Raft group. */
     private static final String CLUSTER_NAME = "cluster.name";
@@ -67,25 +67,26 @@ public record ServerChange(
     /** A setting that differs, and what a running server does about it. */
     public record Judged(SettingChange change, ReloadTable.Verdict verdict) {
         /** Another release. */
-        static Judged release(ServerVersion before, ServerVersion after) {
+        static Judged versionChange(ServerVersion before, ServerVersion after) {
             return new Judged(
                     SettingChange.changed("server_version", before.toString(), after.toString()),
                     new ReloadTable.Verdict(false, "another program"));
         }
 
         /** Looks up what a server of this release does about each of these. */
-        static List<Judged> all(List<SettingChange> changes, ReloadTable reloads, @Nullable ServerVersion version) {
-            return changes.stream().map(c -> of(c, reloads, version)).toList();
+        static List<Judged> classifyAll(
+                List<SettingChange> changes, ReloadTable reloads, @Nullable ServerVersion version) {
+            return changes.stream().map(c -> classify(c, reloads, version)).toList();
         }
 
         /** Looks up what a server of this release does. */
-        static Judged of(SettingChange change, ReloadTable reloads, @Nullable ServerVersion version) {
+        static Judged classify(SettingChange change, ReloadTable reloads, @Nullable ServerVersion version) {
             if (!change.kind().equals(CLUSTER_NAME)) {
                 return new Judged(
                         change, reloads.verdict(change.kind(), change.how().word(), version));
             }
-            String why = renames(change) ? "must never change" : "used from the next start on";
-            return new Judged(change, new ReloadTable.Verdict(false, why));
+            String basis = renamesCluster(change) ? "must never change" : "used from the next start on";
+            return new Judged(change, new ReloadTable.Verdict(false, basis));
         }
     }
 
@@ -93,20 +94,20 @@ public record ServerChange(
      * Returns whether a cluster gets another name. A cluster without a name has no JetStream. Its servers can get one, each
      * in turn, and stay connected; they use it from their next start on (2.10.27, 2.15.3).
      */
-    private static boolean renames(SettingChange change) {
+    private static boolean renamesCluster(SettingChange change) {
         return change.kind().equals(CLUSTER_NAME) && change.how() != SettingChange.How.ADDED;
     }
 
     /** A server that comes or goes. */
-    static ServerChange whole(ServerName name, String cluster, Effect effect) {
+    static ServerChange membershipChange(ServerName name, String cluster, Effect effect) {
         return new ServerChange(name, cluster, effect, List.of(), false, null);
     }
 
     /** A server that stays; the settings of the accounts that change count, too. */
-    static ServerChange common(ServerName name, String cluster, List<Judged> settings, List<Judged> accounts) {
+    static ServerChange ofSettings(ServerName name, String cluster, List<Judged> settings, List<Judged> accounts) {
         Effect effect = settings.isEmpty() && accounts.isEmpty()
                 ? Effect.NONE
-                : settings.stream().anyMatch(s -> renames(s.change()))
+                : settings.stream().anyMatch(s -> renamesCluster(s.change()))
                         ? Effect.IMPOSSIBLE
                         : Stream.concat(settings.stream(), accounts.stream())
                                         .allMatch(s -> s.verdict().reloads())
@@ -116,11 +117,11 @@ public record ServerChange(
     }
 
     /** The same server with one more setting that a reload changes. */
-    ServerChange with(Judged setting) {
-        Effect least = setting.verdict().reloads() ? Effect.RELOAD : Effect.RESTART;
-        Effect most = effect == Effect.NONE || effect == Effect.RELOAD ? least : effect;
+    ServerChange withSetting(Judged setting) {
+        Effect required = setting.verdict().reloads() ? Effect.RELOAD : Effect.RESTART;
+        Effect combined = effect == Effect.NONE || effect == Effect.RELOAD ? required : effect;
         List<Judged> all = Stream.concat(settings.stream(), Stream.of(setting)).toList();
-        return new ServerChange(name, cluster, most, all, accounts, former);
+        return new ServerChange(name, cluster, combined, all, accountsChange, former);
     }
 
     /** The former server whose address it takes, so that both cannot run at the same time; empty if there is none. */
@@ -129,11 +130,11 @@ public record ServerChange(
     }
 
     /** Returns whether it is the former server in its next generation: {@code us_1.1} after {@code us_1}. */
-    boolean comesBack() {
-        return former != null && base(former.name()).equals(base(name));
+    boolean isNextGeneration() {
+        return former != null && baseName(former.name()).equals(baseName(name));
     }
 
-    private static String base(ServerName name) {
+    private static String baseName(ServerName name) {
         return name.text().replaceFirst("\\.\\d+$", "");
     }
 
@@ -141,14 +142,14 @@ public record ServerChange(
      * Returns whether only the list of routes changes. A server that reads a shorter list again closes the routes that it no
      * longer has, although they may lead to servers that run (2.9.25 to 2.15.3). So this change must wait until those are gone.
      */
-    public boolean reroutes() {
+    public boolean changesOnlyRoutes() {
         return effect == Effect.RELOAD
-                && !accounts
+                && !accountsChange
                 && settings.stream().allMatch(s -> s.change().kind().equals("cluster.routes"));
     }
 
     /** Returns whether a setting of this kind changes. */
-    boolean changes(String kind) {
+    boolean changesSetting(String kind) {
         return settings.stream().anyMatch(s -> s.change().kind().equals(kind));
     }
 
@@ -156,7 +157,7 @@ public record ServerChange(
     public List<Judged> deciding() {
         return settings.stream()
                 .filter(s -> effect != Effect.RESTART || !s.verdict().reloads())
-                .filter(s -> effect != Effect.IMPOSSIBLE || renames(s.change()))
+                .filter(s -> effect != Effect.IMPOSSIBLE || renamesCluster(s.change()))
                 .sorted(Comparator.comparing(s -> s.change().name()))
                 .toList();
     }

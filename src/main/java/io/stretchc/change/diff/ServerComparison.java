@@ -33,9 +33,9 @@ final class ServerComparison {
     private final ClusterModel before;
     private final ClusterModel after;
     /** The settings of the accounts that differ. */
-    final List<Judged> accounts;
+    final List<Judged> accountChanges;
     /** The environment variables of the accounts, before and after. */
-    private final SortedSet<String> known;
+    private final SortedSet<String> accountVariables;
 
     ServerComparison(ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after) {
         this.compiler = compiler;
@@ -44,17 +44,18 @@ final class ServerComparison {
         this.after = after;
         ConfBlock old = SettingChanges.read(compiler.accounts(before).text(), "");
         ConfBlock now = SettingChanges.read(compiler.accounts(after).text(), "");
-        this.accounts = new ArrayList<>(Judged.all(SettingChanges.between(old, now), reloads, before.version()));
-        accounts.addAll(variables(now, SettingChanges.variables(old)));
-        known = SettingChanges.variables(old);
-        known.addAll(SettingChanges.variables(now));
+        this.accountChanges =
+                new ArrayList<>(Judged.classifyAll(SettingChanges.between(old, now), reloads, before.version()));
+        accountChanges.addAll(newVariables(now, SettingChanges.variables(old)));
+        accountVariables = SettingChanges.variables(old);
+        accountVariables.addAll(SettingChanges.variables(now));
     }
 
     /**
      * The environment variables that a configuration takes values from, and that running servers may lack. Those of one that
      * includes a file are defined there.
      */
-    static List<Judged> variables(ConfBlock now, Set<String> known) {
+    static List<Judged> newVariables(ConfBlock now, Set<String> known) {
         var restart = new ReloadTable.Verdict(false, "a server reads its environment when it starts");
         return SettingChanges.variables(now).stream()
                 .filter(v -> !known.contains(v) && !now.containsKey("include"))
@@ -68,12 +69,12 @@ final class ServerComparison {
         var changes = new ArrayList<ServerChange>();
         var renamed = new ArrayList<ServerName>();
         compiler.texts(after).forEach((name, text) -> {
-            String was = old.get(name);
-            if (was != null) {
-                changes.add(common(name, was, text));
+            String oldText = old.get(name);
+            if (oldText != null) {
+                changes.add(compareServer(name, oldText, text));
                 return;
             }
-            Former former = former(after.server(name).orElseThrow(), renamed);
+            Former former = findFormerName(after.server(name).orElseThrow(), renamed);
             if (former != null) {
                 renamed.add(former.name());
             }
@@ -81,70 +82,74 @@ final class ServerComparison {
             changes.add(new ServerChange(name, after.name(), effect, List.of(), false, former));
         });
         old.keySet().stream()
-                .filter(s -> after.server(s).isEmpty() && !renamed.contains(s))
-                .forEach(s -> changes.add(ServerChange.whole(s, before.name(), Effect.GONE)));
+                .filter(server -> after.server(server).isEmpty() && !renamed.contains(server))
+                .forEach(server -> changes.add(ServerChange.membershipChange(server, before.name(), Effect.GONE)));
         return changes;
     }
 
     /** The number of configurations that differ and that no running server uses. */
-    int reserves() {
-        Map<String, String> old = reserves(before);
-        Map<String, String> now = reserves(after);
+    int countChangedStandbys() {
+        Map<String, String> old = standbyConfigurations(before);
+        Map<String, String> now = standbyConfigurations(after);
         return (int) Stream.concat(old.keySet().stream(), now.keySet().stream())
                 .distinct()
                 .filter(path -> !Objects.equals(old.get(path), now.get(path)))
                 .count();
     }
 
-    private Map<String, String> reserves(ClusterModel cluster) {
+    private Map<String, String> standbyConfigurations(ClusterModel cluster) {
         var texts = new LinkedHashMap<String, String>();
-        compiler.servers(cluster, s -> s.role() != Role.SERVER)
+        compiler.servers(cluster, server -> server.role() != Role.SERVER)
                 .forEach(f -> texts.put(f.path().substring(cluster.directory().length()), f.text()));
         return texts;
     }
 
-    private ServerChange common(ServerName name, String was, String text) {
+    private ServerChange compareServer(ServerName name, String oldText, String text) {
         var settings = new ArrayList<Judged>();
         ServerVersion version = before.version();
         if (version != null && after.version() != null && !version.equals(after.version())) {
-            settings.add(Judged.release(version, after.version()));
+            settings.add(Judged.versionChange(version, after.version()));
         }
-        if (!was.equals(text)) {
-            ConfBlock old = SettingChanges.read(was, "");
+        if (!oldText.equals(text)) {
+            ConfBlock old = SettingChanges.read(oldText, "");
             ConfBlock now = SettingChanges.read(text, "");
-            settings.addAll(Judged.all(
-                    SettingChanges.between(ConfComparison.addressed(old, before), ConfComparison.addressed(now, after)),
+            settings.addAll(Judged.classifyAll(
+                    SettingChanges.between(
+                            ConfComparison.withRouteAddresses(old, before),
+                            ConfComparison.withRouteAddresses(now, after)),
                     reloads,
                     before.version()));
             EncryptionChanges.between(old, now).ifPresent(settings::add);
-            SortedSet<String> had = SettingChanges.variables(old);
-            had.addAll(known);
-            settings.addAll(variables(now, had));
+            SortedSet<String> knownVariables = SettingChanges.variables(old);
+            knownVariables.addAll(accountVariables);
+            settings.addAll(newVariables(now, knownVariables));
         }
-        return ServerChange.common(name, after.name(), settings, accounts);
+        return ServerChange.ofSettings(name, after.name(), settings, accountChanges);
     }
 
     /** The server that a new one seems to be under its former name. */
-    private @Nullable Former former(ServerModel now, List<ServerName> taken) {
-        List<ServerModel> gone = before.servers().stream()
-                .filter(s -> !taken.contains(s.name()) && after.server(s.name()).isEmpty())
+    private @Nullable Former findFormerName(ServerModel added, List<ServerName> alreadyRenamed) {
+        List<ServerModel> removed = before.servers().stream()
+                .filter(server -> !alreadyRenamed.contains(server.name())
+                        && after.server(server.name()).isEmpty())
                 .toList();
-        HostPort address = now.client();
-        for (ServerModel s : gone) {
-            if (address.equals(s.client())) {
-                return new Former(s.name(), true, "both have the address " + Messages.of(address));
+        HostPort address = added.client();
+        for (ServerModel server : removed) {
+            if (address.equals(server.client())) {
+                return new Former(server.name(), true, "both have the address " + Messages.of(address));
             }
         }
-        List<ServerModel> here =
-                gone.stream().filter(s -> Objects.equals(s.site(), now.site())).toList();
+        List<ServerModel> removedInSite = removed.stream()
+                .filter(server -> Objects.equals(server.site(), added.site()))
+                .toList();
         long joining = after.servers().stream()
-                .filter(s -> Objects.equals(s.site(), now.site())
-                        && before.server(s.name()).isEmpty())
+                .filter(server -> Objects.equals(server.site(), added.site())
+                        && before.server(server.name()).isEmpty())
                 .count();
-        if (here.size() != 1 || joining != 1 || now.site() == null) {
+        if (removedInSite.size() != 1 || joining != 1 || added.site() == null) {
             return null;
         }
-        String why = "one server of the site " + Messages.of(now.site()) + " goes, and one comes";
-        return new Former(here.get(0).name(), false, why);
+        String evidence = "one server of the site " + Messages.of(added.site()) + " goes, and one comes";
+        return new Former(removedInSite.get(0).name(), false, evidence);
     }
 }

@@ -34,131 +34,138 @@ final class SnapshotComparison {
     /** The name of the change that stands for a different digest. */
     static final String DIGEST = "configuration";
 
-    private final TopologyComparison tools;
-    private final ClusterSnapshot seen;
+    private final TopologyComparison comparison;
+    private final ClusterSnapshot snapshot;
     private final ResolvedTopology after;
-    private final @Nullable ServerVersion declared;
-    private final List<ServerName> partly = new ArrayList<>();
-    private final List<Warning> unread = new ArrayList<>();
+    private final @Nullable ServerVersion declaredVersion;
+    private final List<ServerName> partiallyCompared = new ArrayList<>();
+    private final List<Warning> variableWarnings = new ArrayList<>();
 
     /** Compares with a topology whose file declares this release; {@code after} may have the one that a lab runs. */
     SnapshotComparison(
-            TopologyComparison tools, ClusterSnapshot seen, ResolvedTopology after, @Nullable ServerVersion declared) {
-        this.tools = tools;
-        this.seen = seen;
+            TopologyComparison comparison,
+            ClusterSnapshot snapshot,
+            ResolvedTopology after,
+            @Nullable ServerVersion declaredVersion) {
+        this.comparison = comparison;
+        this.snapshot = snapshot;
         this.after = after;
-        this.declared = declared;
+        this.declaredVersion = declaredVersion;
     }
 
     /** The servers of the backbone, then those that are gone. */
     List<ServerChange> servers() {
         ClusterModel cluster = after.backbone();
-        String accounts = tools.compiler().accounts(cluster).text();
-        ConfReader reader = ConfReader.compiled(accounts, tools.environment());
-        Map<ServerName, String> pods = PodDigests.of(cluster, tools.compiler(), tools.environment());
+        String accounts = comparison.compiler().accounts(cluster).text();
+        ConfReader reader = ConfReader.compiled(accounts, comparison.environment());
+        Map<ServerName, String> podDigests = PodDigests.of(cluster, comparison.compiler(), comparison.environment());
         var changes = new ArrayList<ServerChange>();
-        Map<ServerName, String> texts = tools.compiler().texts(cluster);
-        for (ServerModel s : cluster.servers()) {
-            ServerState state = seen.server(s.name()).orElse(null);
+        Map<ServerName, String> texts = comparison.compiler().texts(cluster);
+        for (ServerModel server : cluster.servers()) {
+            ServerState state = snapshot.server(server.name()).orElse(null);
             if (state == null) {
-                changes.add(ServerChange.whole(s.name(), cluster.name(), Effect.NEW));
+                changes.add(ServerChange.membershipChange(server.name(), cluster.name(), Effect.NEW));
                 continue;
             }
-            String text = Objects.requireNonNull(texts.get(s.name()));
-            ConfBlock compiled = ConfComparison.compiled(reader, cluster, s, text);
-            String running = state.now().configDigest();
-            List<Judged> settings = running != null && running.equals(pods.get(s.name()))
-                    ? release(state).stream().toList()
-                    : settings(s, state, compiled, text, accounts);
-            changes.add(ServerChange.common(s.name(), cluster.name(), settings, List.of()));
+            String text = Objects.requireNonNull(texts.get(server.name()));
+            ConfBlock compiled = ConfComparison.parseCompiled(reader, cluster, server, text);
+            String runningDigest = state.now().configDigest();
+            List<Judged> settings = runningDigest != null && runningDigest.equals(podDigests.get(server.name()))
+                    ? findVersionChange(state).stream().toList()
+                    : compareSettings(server, state, compiled, text, accounts);
+            changes.add(ServerChange.ofSettings(server.name(), cluster.name(), settings, List.of()));
         }
-        unread.addAll(ConfComparison.unread(reader));
-        return withFormer(changes);
+        variableWarnings.addAll(ConfComparison.variableWarnings(reader));
+        return withUndeclaredMembers(changes);
     }
 
     /**
      * The changes between the topology that the servers run and the new one, with what is seen besides: other releases, tags
      * that a server got since, as by an evacuation, and members that the topology does not have.
      */
-    List<ServerChange> with(List<ServerChange> changes) {
-        return withFormer(changes.stream()
-                .map(this::withTags)
-                .map(c -> seen.server(c.name())
-                        .flatMap(this::release)
-                        .map(c::with)
+    List<ServerChange> addObservedDifferences(List<ServerChange> changes) {
+        return withUndeclaredMembers(changes.stream()
+                .map(this::withTagDifference)
+                .map(c -> snapshot.server(c.name())
+                        .flatMap(this::findVersionChange)
+                        .map(c::withSetting)
                         .orElse(c))
                 .toList());
     }
 
-    private ServerChange withTags(ServerChange change) {
+    private ServerChange withTagDifference(ServerChange change) {
         ServerModel server = after.backbone().server(change.name()).orElse(null);
-        ServerState state = seen.server(change.name()).orElse(null);
-        if (server == null || state == null || Tag.same(server.tags(), state.tags()) || change.changes("server_tags")) {
+        ServerState state = snapshot.server(change.name()).orElse(null);
+        if (server == null
+                || state == null
+                || Tag.same(server.tags(), state.tags())
+                || change.changesSetting("server_tags")) {
             return change;
         }
-        String now = String.join(", ", state.tags());
-        SettingChange tags = SettingChange.changed("server_tags", now, String.join(", ", server.tags()));
-        return change.with(Judged.of(tags, tools.reloads(), state.version()));
+        String runningTags = String.join(", ", state.tags());
+        SettingChange tags = SettingChange.changed("server_tags", runningTags, String.join(", ", server.tags()));
+        return change.withSetting(Judged.classify(tags, comparison.reloads(), state.version()));
     }
 
     /** The release of a server, if it is not the declared one. */
-    private Optional<Judged> release(ServerState state) {
-        return declared == null || declared.equals(state.version())
+    private Optional<Judged> findVersionChange(ServerState state) {
+        return declaredVersion == null || declaredVersion.equals(state.version())
                 ? Optional.empty()
-                : Optional.of(Judged.release(state.version(), declared));
+                : Optional.of(Judged.versionChange(state.version(), declaredVersion));
     }
 
     /** Adds the members that the topology does not have. */
-    private List<ServerChange> withFormer(List<ServerChange> changes) {
+    private List<ServerChange> withUndeclaredMembers(List<ServerChange> changes) {
         var all = new ArrayList<>(changes);
-        seen.members().stream()
+        snapshot.members().stream()
                 .map(ServerState::name)
                 .filter(n -> changes.stream()
                         .noneMatch(c -> c.name().equals(n)
                                 || (c.former() != null && n.equals(c.former().name()))))
-                .forEach(n -> all.add(ServerChange.whole(n, after.backbone().name(), Effect.GONE)));
+                .forEach(n -> all.add(
+                        ServerChange.membershipChange(n, after.backbone().name(), Effect.GONE)));
         return all;
     }
 
-    private List<Judged> settings(
+    private List<Judged> compareSettings(
             ServerModel server, ServerState state, ConfBlock compiled, String text, String accounts) {
         var settings = new ArrayList<Judged>();
-        String running = state.now().configDigest();
+        String runningDigest = state.now().configDigest();
         String digest = digest(text, accounts);
-        if (running == null || !running.equals(digest)) {
-            ServerConf reported = reported(state, compiled);
-            settings.addAll(
-                    Judged.all(ConfComparison.changes(server, reported, compiled), tools.reloads(), state.version()));
-            List<String> routes = added(reported, compiled);
-            if (running == null || digest == null || !settings.isEmpty()) {
-                partly.add(server.name());
-            } else if (running.equals(digest(without(routes, text), accounts))) {
+        if (runningDigest == null || !runningDigest.equals(digest)) {
+            ServerConf reported = reportedConfiguration(state, compiled);
+            settings.addAll(Judged.classifyAll(
+                    ConfComparison.settingChanges(server, reported, compiled), comparison.reloads(), state.version()));
+            List<String> routes = missingRoutes(reported, compiled);
+            if (runningDigest == null || digest == null || !settings.isEmpty()) {
+                partiallyCompared.add(server.name());
+            } else if (runningDigest.equals(digest(withoutRoutes(routes, text), accounts))) {
                 SettingChange change = SettingChange.changed("cluster.routes", "", String.join(", ", routes));
-                settings.add(Judged.of(change, tools.reloads(), state.version()));
+                settings.add(Judged.classify(change, comparison.reloads(), state.version()));
             } else {
                 settings.add(new Judged(
-                        SettingChange.changed(DIGEST, running, digest),
+                        SettingChange.changed(DIGEST, runningDigest, digest),
                         new ReloadTable.Verdict(false, "the snapshot does not say which setting differs")));
                 EncryptionChanges.unverified(compiled).ifPresent(settings::add);
             }
         }
-        release(state).ifPresent(settings::add);
+        findVersionChange(state).ifPresent(settings::add);
         return settings;
     }
 
     private @Nullable String digest(String text, String accounts) {
-        return ConfigDigest.of(text, accounts, tools.environment()).orElse(null);
+        return ConfigDigest.of(text, accounts, comparison.environment()).orElse(null);
     }
 
     /** The addresses of the routes that a server does not have yet, which it may learn from the others. */
-    private static List<String> added(ServerConf reported, ConfBlock compiled) {
+    private static List<String> missingRoutes(ServerConf reported, ConfBlock compiled) {
         var routes = new ArrayList<>(ServerConf.reported(compiled).routes());
         routes.removeAll(reported.routes());
         return routes;
     }
 
     /** A compiled configuration, in which each route has a line of its own, without these. */
-    private static String without(List<String> routes, String text) {
+    private static String withoutRoutes(List<String> routes, String text) {
         return text.lines()
                 .filter(line ->
                         routes.stream().noneMatch(r -> line.endsWith("/" + r + '"') || line.endsWith("@" + r + '"')))
@@ -166,7 +173,7 @@ final class SnapshotComparison {
     }
 
     /** The settings that the server reported. Without a report only its tags and its domain are known. */
-    private static ServerConf reported(ServerState state, ConfBlock compiled) {
+    private static ServerConf reportedConfiguration(ServerState state, ConfBlock compiled) {
         String settings = state.now().settings();
         if (settings != null) {
             return ServerConf.reported(StreamRequest.settings(settings));
@@ -184,16 +191,16 @@ final class SnapshotComparison {
 
     /** Returns whether only the reported settings of a server were compared; to be asked after {@link #servers}. */
     boolean isPartial(ServerName server) {
-        return partly.contains(server);
+        return partiallyCompared.contains(server);
     }
 
     /** What the snapshot cannot tell; to be asked after {@link #servers}. */
     List<Warning> warnings() {
-        var warnings = new ArrayList<>(unread);
-        if (!partly.isEmpty()) {
+        var warnings = new ArrayList<>(variableWarnings);
+        if (!partiallyCompared.isEmpty()) {
             warnings.add(Warning.of(Warning.Kind.UNSEEN, """
                     The snapshot has only some of the settings of %s. Other settings may differ too, and changing them
-                    may need a restart. `stretchc verify --config FILE` compares all settings.""", partly));
+                    may need a restart. `stretchc verify --config FILE` compares all settings.""", partiallyCompared));
         }
         return warnings;
     }

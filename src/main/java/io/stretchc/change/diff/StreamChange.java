@@ -51,7 +51,7 @@ public record StreamChange(
             @JsonProperty("after") int after) {}
 
     /** Returns whether anything changes. */
-    boolean different() {
+    boolean hasDifference() {
         return kind != Kind.CHANGED
                 || !settings.isEmpty()
                 || !leaving.isEmpty()

@@ -40,25 +40,25 @@ import org.jspecify.annotations.Nullable;
 final class StreamComparison {
     private final @Nullable ResolvedTopology before;
     private final ResolvedTopology after;
-    private final @Nullable ClusterSnapshot seen;
+    private final @Nullable ClusterSnapshot snapshot;
 
     /** The servers that leave the cluster. */
-    private final Set<ServerName> gone = new HashSet<>();
+    private final Set<ServerName> removedServers = new HashSet<>();
 
     /**
      * A comparison.
      *
      * @param before the topology before the change; null if only the observed cluster is known
-     * @param seen the cluster before the change; null if it was not observed
+     * @param snapshot the cluster before the change; null if it was not observed
      */
-    StreamComparison(@Nullable ResolvedTopology before, ResolvedTopology after, @Nullable ClusterSnapshot seen) {
+    StreamComparison(@Nullable ResolvedTopology before, ResolvedTopology after, @Nullable ClusterSnapshot snapshot) {
         this.before = before;
         this.after = after;
-        this.seen = seen;
+        this.snapshot = snapshot;
         if (before != null) {
-            before.backbone().voters().forEach(v -> gone.add(v.name()));
+            before.backbone().voters().forEach(v -> removedServers.add(v.name()));
         }
-        after.backbone().voters().forEach(v -> gone.remove(v.name()));
+        after.backbone().voters().forEach(v -> removedServers.remove(v.name()));
     }
 
     /**
@@ -66,85 +66,91 @@ final class StreamComparison {
      * topology declares and that must leave a server.
      */
     List<StreamChange> streams() {
-        Map<StreamId, StreamSpec> old = before == null ? Map.of() : byName(before);
-        Map<StreamId, StreamSpec> now = byName(after);
-        Map<StreamId, Group> places = before == null ? Map.of() : groups(before);
-        Map<StreamId, Group> coming = groups(after);
+        Map<StreamId, StreamSpec> old = before == null ? Map.of() : streamsById(before);
+        Map<StreamId, StreamSpec> newSpecs = streamsById(after);
+        Map<StreamId, Group> oldGroups = before == null ? Map.of() : groupsById(before);
+        Map<StreamId, Group> newGroups = groupsById(after);
         var states = new LinkedHashMap<StreamId, StreamState>();
-        if (seen != null) {
-            seen.streams().forEach(s -> states.put(StreamId.of(s), s));
+        if (snapshot != null) {
+            snapshot.streams().forEach(s -> states.put(StreamId.of(s), s));
         }
         var changes = new ArrayList<StreamChange>();
-        now.forEach((id, stream) -> {
-            StreamSpec was = old.get(id);
+        newSpecs.forEach((id, stream) -> {
+            StreamSpec oldSpec = old.get(id);
             StreamState state = states.get(id);
-            Group to = Objects.requireNonNull(coming.get(id));
-            if (before == null ? state == null : was == null) {
-                changes.add(whole(id, Kind.NEW, new Replicas(0, stream.replicas())));
-            } else if (was == null) {
+            Group to = Objects.requireNonNull(newGroups.get(id));
+            if (before == null ? state == null : oldSpec == null) {
+                changes.add(addedOrRemoved(id, Kind.NEW, new Replicas(0, stream.replicas())));
+            } else if (oldSpec == null) {
                 List<SettingChange> settings = liveDifferences(Objects.requireNonNull(state), stream);
-                changes.add(observed(state, stream.replicas(), null, to.servers(), settings));
+                changes.add(observedChange(state, stream.replicas(), null, to.servers(), settings));
             } else {
-                Group from = Objects.requireNonNull(places.get(id));
-                List<SettingChange> settings = settings(was, stream, state);
+                Group from = Objects.requireNonNull(oldGroups.get(id));
+                List<SettingChange> settings = settingChanges(oldSpec, stream, state);
                 changes.add(
                         state == null || state.members().isEmpty()
-                                ? declared(was, stream, from, to, settings)
-                                : observed(state, stream.replicas(), withGone(from.servers()), to.servers(), settings));
+                                ? declaredChange(oldSpec, stream, from, to, settings)
+                                : observedChange(
+                                        state,
+                                        stream.replicas(),
+                                        withRemovedServers(from.servers()),
+                                        to.servers(),
+                                        settings));
             }
         });
         old.forEach((id, stream) -> {
-            if (!now.containsKey(id)) {
-                changes.add(whole(id, Kind.GONE, new Replicas(stream.replicas(), 0)));
+            if (!newSpecs.containsKey(id)) {
+                changes.add(addedOrRemoved(id, Kind.GONE, new Replicas(stream.replicas(), 0)));
             }
         });
-        changes.removeIf(c -> !c.different());
-        states.keySet().removeIf(id -> old.containsKey(id) || now.containsKey(id));
-        undeclared(states.values()).forEach(changes::add);
+        changes.removeIf(c -> !c.hasDifference());
+        states.keySet().removeIf(id -> old.containsKey(id) || newSpecs.containsKey(id));
+        changesOfUndeclared(states.values()).forEach(changes::add);
         return changes;
     }
 
     /** The streams that must leave a server. The tags in the configuration of such a stream say on which servers it can be. */
-    private Stream<StreamChange> undeclared(Collection<StreamState> streams) {
+    private Stream<StreamChange> changesOfUndeclared(Collection<StreamState> streams) {
         var from = new HashMap<List<String>, Set<ServerName>>();
         var to = new HashMap<List<String>, Set<ServerName>>();
         return streams.stream()
                 .filter(s -> !s.members().isEmpty())
                 .map(s -> {
                     List<String> tags = s.config().placementTags();
-                    Set<ServerName> held =
-                            before == null ? null : from.computeIfAbsent(tags, t -> withGone(able(before, t)));
-                    Set<ServerName> kept = to.computeIfAbsent(tags, t -> able(after, t));
-                    return observed(s, s.config().replicas(), held, kept, List.of());
+                    Set<ServerName> held = before == null
+                            ? null
+                            : from.computeIfAbsent(tags, t -> withRemovedServers(matchingServers(before, t)));
+                    Set<ServerName> kept = to.computeIfAbsent(tags, t -> matchingServers(after, t));
+                    return observedChange(s, s.config().replicas(), held, kept, List.of());
                 })
                 .filter(c -> !c.leaving().isEmpty());
     }
 
     /** These servers, and all that leave the cluster: every stream must leave those, even one that was out of place. */
-    private Set<ServerName> withGone(Set<ServerName> servers) {
+    private Set<ServerName> withRemovedServers(Set<ServerName> servers) {
         var all = new HashSet<>(servers);
-        all.addAll(gone);
+        all.addAll(removedServers);
         return all;
     }
 
-    private static Set<ServerName> able(ResolvedTopology topology, List<String> tags) {
+    private static Set<ServerName> matchingServers(ResolvedTopology topology, List<String> tags) {
         return new HashSet<>(ServerModel.names(topology.backbone().matching(tags)));
     }
 
-    private static StreamChange whole(StreamId id, Kind kind, Replicas replicas) {
+    private static StreamChange addedOrRemoved(StreamId id, Kind kind, Replicas replicas) {
         return new StreamChange(id.account(), id.name(), kind, replicas, List.of(), null, 0, 0, false, List.of());
     }
 
     /** The change of a stream of which only the possible places are known. */
-    private StreamChange declared(
-            StreamSpec was, StreamSpec stream, Group from, Group to, List<SettingChange> settings) {
+    private StreamChange declaredChange(
+            StreamSpec oldSpec, StreamSpec stream, Group from, Group to, List<SettingChange> settings) {
         Set<ServerName> kept = to.servers();
         List<ServerName> leaving =
                 from.servers().stream().filter(s -> !kept.contains(s)).toList();
-        int staying = Math.min(from.left(new TreeSet<>(leaving)), was.replicas());
+        int staying = Math.min(from.left(new TreeSet<>(leaving)), oldSpec.replicas());
         int copies = Math.max(0, stream.replicas() - staying);
-        var replicas = new Replicas(was.replicas(), stream.replicas());
-        Move move = move(
+        var replicas = new Replicas(oldSpec.replicas(), stream.replicas());
+        Move move = findSiteMove(
                 Objects.requireNonNull(before).backbone().sites(leaving),
                 after.backbone().sites(kept));
         return new StreamChange(
@@ -159,7 +165,7 @@ final class StreamComparison {
      * servers that hold it. A replica on any other server was out of place before the change, and is not counted
      * @param kept the servers that can hold it from now on
      */
-    private StreamChange observed(
+    private StreamChange observedChange(
             StreamState state,
             int replicas,
             @Nullable Set<ServerName> from,
@@ -172,13 +178,23 @@ final class StreamComparison {
                 .toList();
         int copies = Math.max(0, replicas - (state.members().size() - leaving.size()));
         long bytes = copies * state.bytes();
-        var numbers = new Replicas(state.members().size(), replicas);
-        Move move = move(after.backbone().sites(leaving), after.backbone().sites(kept));
+        var replicaCounts = new Replicas(state.members().size(), replicas);
+        Move move =
+                findSiteMove(after.backbone().sites(leaving), after.backbone().sites(kept));
         return new StreamChange(
-                state.account(), state.name(), Kind.CHANGED, numbers, leaving, move, copies, bytes, true, settings);
+                state.account(),
+                state.name(),
+                Kind.CHANGED,
+                replicaCounts,
+                leaving,
+                move,
+                copies,
+                bytes,
+                true,
+                settings);
     }
 
-    private static @Nullable Move move(List<SiteName> from, List<SiteName> to) {
+    private static @Nullable Move findSiteMove(List<SiteName> from, List<SiteName> to) {
         return from.isEmpty() || to.isEmpty() || to.stream().anyMatch(from::contains) ? null : new Move(from, to);
     }
 
@@ -194,18 +210,19 @@ final class StreamComparison {
     }
 
     /** The changes between two declarations. If the stream was observed, its live values count, as they do in a plan. */
-    private List<SettingChange> settings(StreamSpec was, StreamSpec stream, @Nullable StreamState state) {
+    private List<SettingChange> settingChanges(StreamSpec oldSpec, StreamSpec stream, @Nullable StreamState state) {
         ResolvedTopology old = Objects.requireNonNull(before);
         List<StreamSettingChange> edits = state == null || !state.config().isKnown()
-                ? StreamEdit.between(was, stream)
-                : StreamEdit.changes(state.config().json(), stream, StreamEdit.droppedSettings(was, stream));
+                ? StreamEdit.between(oldSpec, stream)
+                : StreamEdit.changes(state.config().json(), stream, StreamEdit.droppedSettings(oldSpec, stream));
         var changes = new ArrayList<>(details(edits));
-        changes.addAll(placementChanges(old.source().tags(was), after.source().tags(stream)));
+        changes.addAll(
+                placementChanges(old.source().tags(oldSpec), after.source().tags(stream)));
         changes.sort(Comparator.comparing(SettingChange::name));
-        String site = preferred(old, was);
-        String other = preferred(after, stream);
-        if (!site.equals(other)) {
-            changes.add(SettingChange.changed("preferred_site", site, other));
+        String site = preferredSite(old, oldSpec);
+        String newSite = preferredSite(after, stream);
+        if (!site.equals(newSite)) {
+            changes.add(SettingChange.changed("preferred_site", site, newSite));
         }
         return changes;
     }
@@ -223,7 +240,7 @@ final class StreamComparison {
                 tags.isEmpty() ? "{}" : JsonResult.line(Map.of("placement", Map.of("tags", tags))));
     }
 
-    private static String preferred(ResolvedTopology topology, StreamSpec stream) {
+    private static String preferredSite(ResolvedTopology topology, StreamSpec stream) {
         return topology.source()
                 .placement(stream.placement())
                 .map(Placement::preferredSite)
@@ -231,13 +248,13 @@ final class StreamComparison {
                 .orElse("");
     }
 
-    private static Map<StreamId, StreamSpec> byName(ResolvedTopology topology) {
+    private static Map<StreamId, StreamSpec> streamsById(ResolvedTopology topology) {
         var streams = new LinkedHashMap<StreamId, StreamSpec>();
         topology.source().streams().forEach(s -> streams.put(StreamId.of(s), s));
         return streams;
     }
 
-    private static Map<StreamId, Group> groups(ResolvedTopology topology) {
+    private static Map<StreamId, Group> groupsById(ResolvedTopology topology) {
         var groups = new LinkedHashMap<StreamId, Group>();
         Groups.declared(topology).forEach(g -> groups.put(new StreamId(g.account(), g.name()), g));
         return groups;

@@ -1,6 +1,6 @@
 package io.stretchc.change.diff;
 
-import io.stretchc.change.diff.StreamTransition.Concerns;
+import io.stretchc.change.diff.DestructiveChange.AffectedServers;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Streams that a change would make nats-server delete or hide.
  *
  * @param sentence what happens to which streams
- * @param wayOut how to make the change without losing them
+ * @param remedy how to make the change without losing them
  */
-public record StreamsAtRisk(String sentence, String wayOut) {
+public record StreamsAtRisk(String sentence, String remedy) {
     /** What a change of the topology does to streams that may be there. */
     static List<StreamsAtRisk> of(ResolvedTopology before, ResolvedTopology after, List<ServerChange> servers) {
         if (before.backbone().voters().isEmpty()) {
@@ -36,73 +36,75 @@ public record StreamsAtRisk(String sentence, String wayOut) {
                 before.source().access().accounts().stream().map(AccountSpec::name);
         List<String> accounts = Stream.concat(declared, Stream.of(AccountName.GLOBAL))
                 .map(AccountName::text)
-                .filter(a -> serves(before.source(), a))
+                .filter(a -> servesAccount(before.source(), a))
                 .toList();
-        return of(servers, accounts, after, (server, concerns) -> concerns != Concerns.BEYOND_LIMIT);
+        return of(servers, accounts, after, (server, scope) -> scope != AffectedServers.OVER_LIMIT);
     }
 
     /** What a change does to the streams that were seen. */
-    public static List<StreamsAtRisk> of(ClusterSnapshot seen, ResolvedTopology after, List<ServerChange> servers) {
-        boolean changes = servers.stream()
+    public static List<StreamsAtRisk> of(ClusterSnapshot snapshot, ResolvedTopology after, List<ServerChange> servers) {
+        boolean reconfiguresServers = servers.stream()
                 .anyMatch(s -> s.effect() == ServerChange.Effect.RELOAD || s.effect() == ServerChange.Effect.RESTART);
-        List<String> accounts =
-                changes ? seen.streams().stream().map(StreamState::account).toList() : List.of();
+        List<String> accounts = reconfiguresServers
+                ? snapshot.streams().stream().map(StreamState::account).toList()
+                : List.of();
         return accounts.isEmpty()
                 ? List.of()
-                : of(servers, accounts, after, (server, concerns) -> suffer(seen, after, server, concerns));
+                : of(servers, accounts, after, (server, scope) -> isAffected(snapshot, after, server, scope));
     }
 
     private static List<StreamsAtRisk> of(
             List<ServerChange> servers,
             Collection<String> accounts,
             ResolvedTopology after,
-            BiPredicate<ServerName, Concerns> suffer) {
-        var found = new ArrayList<StreamsAtRisk>();
-        for (StreamTransition transition : StreamTransition.values()) {
-            List<ServerName> who = servers.stream()
-                    .filter(transition::shows)
+            BiPredicate<ServerName, AffectedServers> isAffected) {
+        var risks = new ArrayList<StreamsAtRisk>();
+        for (DestructiveChange change : DestructiveChange.values()) {
+            List<ServerName> affected = servers.stream()
+                    .filter(change::appliesTo)
                     .map(ServerChange::name)
-                    .filter(s -> suffer.test(s, transition.concerns))
+                    .filter(s -> isAffected.test(s, change.affectedServers))
                     .toList();
-            if (!who.isEmpty()) {
-                found.add(transition.of(who));
+            if (!affected.isEmpty()) {
+                risks.add(change.describeFor(affected));
             }
         }
         var unreachable = new TreeSet<>(accounts);
-        unreachable.removeIf(a -> serves(after.source(), a));
+        unreachable.removeIf(a -> servesAccount(after.source(), a));
         if (!unreachable.isEmpty()) {
-            found.add(StreamTransition.ACCOUNT.of(unreachable));
+            risks.add(DestructiveChange.ACCOUNT.describeFor(unreachable));
         }
-        return found;
+        return risks;
     }
 
-    private static boolean suffer(ClusterSnapshot seen, ResolvedTopology after, ServerName server, Concerns concerns) {
-        List<StreamState> held =
-                seen.streams().stream().filter(s -> s.on(server)).toList();
-        return switch (concerns) {
+    private static boolean isAffected(
+            ClusterSnapshot snapshot, ResolvedTopology after, ServerName server, AffectedServers scope) {
+        List<StreamState> hostedStreams =
+                snapshot.streams().stream().filter(s -> s.on(server)).toList();
+        return switch (scope) {
             case ALL -> true;
-            case HELD -> !held.isEmpty();
-            case HELD_WITHOUT_MAJORITY ->
-                held.stream().anyMatch(s -> s.members().size() < 3);
-            case BEYOND_LIMIT -> {
+            case WITH_REPLICAS -> !hostedStreams.isEmpty();
+            case NEEDED_FOR_QUORUM ->
+                hostedStreams.stream().anyMatch(s -> s.members().size() < 3);
+            case OVER_LIMIT -> {
                 Limits limits =
                         after.backbone().server(server).map(ServerModel::limits).orElse(null);
                 yield limits != null
-                        && seen.server(server)
+                        && snapshot.server(server)
                                 .map(ServerState::now)
-                                .filter(n -> beyond(n.usage().storage(), limits.maxFileStore())
-                                        || beyond(n.usage().memory(), limits.maxMemoryStore()))
+                                .filter(n -> exceeds(n.usage().storage(), limits.maxFileStore())
+                                        || exceeds(n.usage().memory(), limits.maxMemoryStore()))
                                 .isPresent();
             }
         };
     }
 
-    private static boolean beyond(long used, @Nullable Bytes limit) {
+    private static boolean exceeds(long used, @Nullable Bytes limit) {
         return limit != null && used > limit.count();
     }
 
     /** Returns whether clients of the account reach its streams. Without other accounts with JetStream, the global one has it. */
-    private static boolean serves(Topology topology, String account) {
+    private static boolean servesAccount(Topology topology, String account) {
         List<String> served = topology.access().accounts().stream()
                 .filter(a -> !a.system() && a.jetstream().enabled())
                 .map(AccountSpec::name)
@@ -113,7 +115,7 @@ public record StreamsAtRisk(String sentence, String wayOut) {
                 || (served.isEmpty() && account.equals(AccountName.GLOBAL.text()));
     }
 
-    Warning warning() {
-        return new Warning(Warning.Kind.STREAMS, sentence + " " + wayOut);
+    Warning toWarning() {
+        return new Warning(Warning.Kind.STREAMS, sentence + " " + remedy);
     }
 }

@@ -32,38 +32,51 @@ public record TopologyComparison(
     /**
      * Compares two topologies.
      *
-     * @param seen the cluster before the change; null if it was not observed
+     * @param snapshot the cluster before the change; null if it was not observed
      */
-    public TopologyDiff of(ResolvedTopology before, ResolvedTopology after, @Nullable ClusterSnapshot seen) {
+    public TopologyDiff of(ResolvedTopology before, ResolvedTopology after, @Nullable ClusterSnapshot snapshot) {
         var servers = new ArrayList<ServerChange>();
         var accounts = new ArrayList<TopologyDiff.Accounts>();
-        int reserves = 0;
+        int changedStandbys = 0;
         for (ClusterModel cluster : after.clusters()) {
-            ClusterModel old = cluster.equals(after.backbone()) ? before.backbone() : leaf(before, cluster.name());
+            ClusterModel old =
+                    cluster.equals(after.backbone()) ? before.backbone() : findLeafCluster(before, cluster.name());
             if (old == null) {
-                cluster.servers().forEach(s -> servers.add(ServerChange.whole(s.name(), cluster.name(), Effect.NEW)));
+                cluster.servers()
+                        .forEach(s -> servers.add(ServerChange.membershipChange(s.name(), cluster.name(), Effect.NEW)));
                 continue;
             }
             var comparison = new ServerComparison(compiler, reloads, old, cluster);
             servers.addAll(comparison.servers());
-            reserves += comparison.reserves();
-            List<ServerChange.Judged> settings = comparison.accounts;
+            changedStandbys += comparison.countChangedStandbys();
+            List<ServerChange.Judged> settings = comparison.accountChanges;
             if (!settings.isEmpty()) {
                 accounts.add(new TopologyDiff.Accounts(cluster.name(), settings));
             }
         }
         for (ClusterModel cluster : before.leafClusters()) {
-            if (leaf(after, cluster.name()) == null) {
-                cluster.servers().forEach(s -> servers.add(ServerChange.whole(s.name(), cluster.name(), Effect.GONE)));
+            if (findLeafCluster(after, cluster.name()) == null) {
+                cluster.servers()
+                        .forEach(
+                                s -> servers.add(ServerChange.membershipChange(s.name(), cluster.name(), Effect.GONE)));
             }
         }
-        List<StreamChange> streams = new StreamComparison(before, after, seen).streams();
+        List<StreamChange> streams = new StreamComparison(before, after, snapshot).streams();
         var warnings = new ArrayList<>(EncryptionChanges.warnings(servers));
         warnings.addAll(ChangeWarnings.of(before, after, servers, accounts, streams));
-        SurvivalTable was = survival.apply(before);
-        SurvivalTable is = survival.apply(after);
-        ServerVersion runs = before.backbone().version();
-        return new TopologyDiff(after.backbone().name(), runs, servers, reserves, accounts, streams, was, is, warnings);
+        SurvivalTable survivalBefore = survival.apply(before);
+        SurvivalTable survivalAfter = survival.apply(after);
+        ServerVersion runningVersion = before.backbone().version();
+        return new TopologyDiff(
+                after.backbone().name(),
+                runningVersion,
+                servers,
+                changedStandbys,
+                accounts,
+                streams,
+                survivalBefore,
+                survivalAfter,
+                warnings);
     }
 
     /** Compares the servers of the backbone only. */
@@ -72,10 +85,10 @@ public record TopologyComparison(
     }
 
     /** The servers of leaf clusters that both topologies have and that must change; no plan does that. */
-    public List<ServerName> leafServers(ResolvedTopology before, ResolvedTopology after) {
+    public List<ServerName> changedLeafServers(ResolvedTopology before, ResolvedTopology after) {
         var changed = new ArrayList<ServerName>();
         for (ClusterModel cluster : after.leafClusters()) {
-            ClusterModel old = leaf(before, cluster.name());
+            ClusterModel old = findLeafCluster(before, cluster.name());
             if (old != null) {
                 new ServerComparison(compiler, reloads, old, cluster)
                         .servers().stream()
@@ -87,15 +100,16 @@ public record TopologyComparison(
     }
 
     /** Says why servers cannot take these changes one after another; empty if they can. */
-    public static List<String> obstacles(List<ServerChange> servers) {
-        return Stream.concat(ChangeWarnings.routes(servers).stream(), EncryptionChanges.warnings(servers).stream())
+    public static List<String> findRolloutObstacles(List<ServerChange> servers) {
+        return Stream.concat(
+                        ChangeWarnings.routeWarnings(servers).stream(), EncryptionChanges.warnings(servers).stream())
                 .map(Warning::text)
                 .toList();
     }
 
     /** Compares the servers of the backbone as they were seen with a topology. */
-    public List<ServerChange> servers(ClusterSnapshot seen, ResolvedTopology after) {
-        return new SnapshotComparison(this, seen, after, after.backbone().version()).servers();
+    public List<ServerChange> servers(ClusterSnapshot snapshot, ResolvedTopology after) {
+        return new SnapshotComparison(this, snapshot, after, after.backbone().version()).servers();
     }
 
     /**
@@ -103,22 +117,32 @@ public record TopologyComparison(
      *
      * @param before the topology that the servers run; null if only what they report of it is known
      * @param declared the release that the file of the topology declares, which a lab need not run; null if none
-     * @param survives what the cluster survives as it was seen
+     * @param survivalBefore what the cluster survives as it was seen
      */
     public TopologyDiff of(
-            ClusterSnapshot seen,
+            ClusterSnapshot snapshot,
             @Nullable ResolvedTopology before,
             ResolvedTopology after,
             @Nullable ServerVersion declared,
-            SurvivalTable survives) {
-        var comparison = new SnapshotComparison(this, seen, after, declared);
-        List<ServerChange> servers = before == null ? comparison.servers() : comparison.with(servers(before, after));
-        List<StreamChange> streams = new StreamComparison(null, after, seen).streams();
-        var warnings = new ArrayList<>(ChangeWarnings.of(seen, after, servers, streams));
+            SurvivalTable survivalBefore) {
+        var comparison = new SnapshotComparison(this, snapshot, after, declared);
+        List<ServerChange> servers =
+                before == null ? comparison.servers() : comparison.addObservedDifferences(servers(before, after));
+        List<StreamChange> streams = new StreamComparison(null, after, snapshot).streams();
+        var warnings = new ArrayList<>(ChangeWarnings.of(snapshot, after, servers, streams));
         warnings.addAll(comparison.warnings());
-        ServerVersion runs = seen.release().orElse(null);
-        SurvivalTable is = survival.apply(after);
-        return new TopologyDiff(after.backbone().name(), runs, servers, 0, List.of(), streams, survives, is, warnings);
+        ServerVersion runningVersion = snapshot.release().orElse(null);
+        SurvivalTable survivalAfter = survival.apply(after);
+        return new TopologyDiff(
+                after.backbone().name(),
+                runningVersion,
+                servers,
+                0,
+                List.of(),
+                streams,
+                survivalBefore,
+                survivalAfter,
+                warnings);
     }
 
     /**
@@ -131,13 +155,21 @@ public record TopologyComparison(
         List<ServerChange> servers = comparison.servers(running, after, s -> s.role() == Role.SERVER, true).stream()
                 .filter(s -> running.size() > 1 || s.effect() != Effect.NEW)
                 .toList();
-        SurvivalTable is = survival.apply(after);
-        ServerVersion runs = after.backbone().version();
+        SurvivalTable survivalAfter = survival.apply(after);
+        ServerVersion runningVersion = after.backbone().version();
         return new TopologyDiff(
-                after.backbone().name(), runs, servers, 0, List.of(), List.of(), is, is, comparison.warnings());
+                after.backbone().name(),
+                runningVersion,
+                servers,
+                0,
+                List.of(),
+                List.of(),
+                survivalAfter,
+                survivalAfter,
+                comparison.warnings());
     }
 
-    private static @Nullable ClusterModel leaf(ResolvedTopology topology, String name) {
+    private static @Nullable ClusterModel findLeafCluster(ResolvedTopology topology, String name) {
         return topology.leafClusters().stream()
                 .filter(c -> c.name().equals(name))
                 .findFirst()

@@ -36,8 +36,9 @@ public record TopologyDiff(
     public record Accounts(String cluster, List<ServerChange.Judged> settings) {}
 
     /** The same with a warning for each finding that the topology did not have before. */
-    public TopologyDiff with(List<Diagnostic> findings, List<Diagnostic> former) {
-        Set<String> known = former.stream().map(f -> f.code() + f.message()).collect(Collectors.toSet());
+    public TopologyDiff with(List<Diagnostic> findings, List<Diagnostic> previousFindings) {
+        Set<String> known =
+                previousFindings.stream().map(f -> f.code() + f.message()).collect(Collectors.toSet());
         return with(
                 servers,
                 findings.stream()
@@ -46,18 +47,18 @@ public record TopologyDiff(
     }
 
     /** The same where these servers do not answer: whether they are as declared is not known. */
-    public TopologyDiff without(List<ServerName> silent) {
-        if (silent.isEmpty()) {
+    public TopologyDiff without(List<ServerName> unreachable) {
+        if (unreachable.isEmpty()) {
             return this;
         }
         List<ServerChange> others =
-                servers.stream().filter(s -> !silent.contains(s.name())).toList();
+                servers.stream().filter(s -> !unreachable.contains(s.name())).toList();
         return with(others, Stream.of(Warning.of(Warning.Kind.MEMBERSHIP, """
-                %s [does|do] not answer, and [is|are] not compared.""", silent)));
+                %s [does|do] not answer, and [is|are] not compared.""", unreachable)));
     }
 
-    private TopologyDiff with(List<ServerChange> others, Stream<Warning> more) {
-        List<Warning> all = Stream.concat(warnings.stream(), more).toList();
+    private TopologyDiff with(List<ServerChange> others, Stream<Warning> additionalWarnings) {
+        List<Warning> all = Stream.concat(warnings.stream(), additionalWarnings).toList();
         return new TopologyDiff(cluster, running, others, reserves, accounts, streams, before, after, all);
     }
 
@@ -74,7 +75,7 @@ public record TopologyDiff(
         return reserves > 0
                 || !accounts.isEmpty()
                 || !streams.isEmpty()
-                || warnings.stream().anyMatch(w -> w.kind().change())
+                || warnings.stream().anyMatch(w -> w.kind().isDifference())
                 || servers.stream().anyMatch(s -> s.effect() != ServerChange.Effect.NONE);
     }
 }

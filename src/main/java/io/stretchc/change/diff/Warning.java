@@ -23,7 +23,7 @@ public record Warning(
     }
 
     /** Names the files with secrets that servers read only after a change; empty if there are none. */
-    public static Optional<Warning> files(ClusterModel before, ClusterModel after) {
+    public static Optional<Warning> ofNewSecretFiles(ClusterModel before, ClusterModel after) {
         SortedSet<String> files = after.secrets();
         files.removeAll(before.secrets());
         return Optional.of(of(Kind.FILES, """
@@ -67,7 +67,7 @@ public record Warning(
         UNSEEN;
 
         /** Returns whether it tells of a change. */
-        boolean change() {
+        boolean isDifference() {
             return this != FILES && this != VARIABLE && this != UNSEEN;
         }
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The snapshot that {@code observe} would take after a loss, from which the way back can be planned beforehand. */
 public final class AfterLoss {
-    private static final Duration LONG_AGO = Duration.ofMinutes(5);
+    private static final Duration TIME_SINCE_LOSS = Duration.ofMinutes(5);
 
     private AfterLoss() {}
 
@@ -40,87 +40,94 @@ public final class AfterLoss {
     public static ClusterSnapshot declared(ResolvedTopology topology, ServerVersion version, Set<ServerName> lost) {
         ClusterModel cluster = topology.backbone();
         List<ServerName> voters = ServerModel.names(cluster.voters());
-        List<ServerState> servers =
-                cluster.servers().stream().map(s -> server(s, cluster, version)).toList();
-        var places = new Places(cluster);
-        List<StreamState> streams = topology.source().streams().stream()
-                .map(s -> stream(s, topology.source().tags(s), places, lost))
+        List<ServerState> servers = cluster.servers().stream()
+                .map(s -> healthyServer(s, cluster, version))
                 .toList();
-        var meta = new MetaGroup(voters.size(), members(voters), led(voters.isEmpty() ? null : voters.get(0)));
-        return observed(new ClusterSnapshot(cluster.name(), cluster.domain(), servers, meta, streams, List.of()), lost);
+        var slots = new PlacementSlots(cluster);
+        List<StreamState> streams = topology.source().streams().stream()
+                .map(s -> healthyStream(s, topology.source().tags(s), slots, lost))
+                .toList();
+        var meta = new MetaGroup(voters.size(), currentMembers(voters), ledBy(voters.isEmpty() ? null : voters.get(0)));
+        return ofObservedCluster(
+                new ClusterSnapshot(cluster.name(), cluster.domain(), servers, meta, streams, List.of()), lost);
     }
 
     /** An observed cluster after a loss. */
-    public static ClusterSnapshot observed(ClusterSnapshot whole, Set<ServerName> lost) {
+    public static ClusterSnapshot ofObservedCluster(ClusterSnapshot snapshot, Set<ServerName> lost) {
         ClusterSnapshot before =
-                whole.replacing((group, m) -> m.name() == null || lost.contains(m.name()) ? away(m) : m);
-        List<ServerState> left =
+                snapshot.replacing((group, m) -> m.name() == null || lost.contains(m.name()) ? asOffline(m) : m);
+        List<ServerState> survivors =
                 before.servers().stream().filter(s -> !lost.contains(s.name())).toList();
-        MetaGroup meta = meta(before.meta(), left, lost);
+        MetaGroup meta = metaGroupAfterLoss(before.meta(), survivors, lost);
         ServerName leader = meta.now().leader();
         return before.with(
-                left.stream().map(s -> seeing(s, leader, meta.size())).toList(),
+                survivors.stream()
+                        .map(s -> withMetaView(s, leader, meta.size()))
+                        .toList(),
                 meta,
                 before.streams().stream()
-                        .map(s -> stream(s, lost))
+                        .map(s -> streamAfterLoss(s, lost))
                         .filter(s -> leader != null || !s.now().copies().isEmpty())
                         .toList());
     }
 
-    private static MetaGroup meta(MetaGroup before, List<ServerState> left, Set<ServerName> lost) {
-        ServerName leader = leader(before.members(), before.size(), before.now().leader(), lost);
-        boolean told = leader != null || left.stream().anyMatch(s -> ServerFact.META_RESCUE.isTrueFor(s.version()));
-        return new MetaGroup(before.size(), told ? before.members() : List.of(), led(leader));
+    private static MetaGroup metaGroupAfterLoss(MetaGroup before, List<ServerState> survivors, Set<ServerName> lost) {
+        ServerName leader =
+                leaderAfterLoss(before.members(), before.size(), before.now().leader(), lost);
+        boolean listsPeers =
+                leader != null || survivors.stream().anyMatch(s -> ServerFact.META_RESCUE.isTrueFor(s.version()));
+        return new MetaGroup(before.size(), listsPeers ? before.members() : List.of(), ledBy(leader));
     }
 
-    private static MetaGroup.Now led(@Nullable ServerName leader) {
+    private static MetaGroup.Now ledBy(@Nullable ServerName leader) {
         return new MetaGroup.Now(leader, leader == null ? List.of() : List.of(leader));
     }
 
-    private static StreamState stream(StreamState before, Set<ServerName> lost) {
+    private static StreamState streamAfterLoss(StreamState before, Set<ServerName> lost) {
         List<Member> members = before.members();
         List<ConsumerState> consumers = before.consumers().stream()
-                .filter(c -> !alive(c.members(), lost).isEmpty())
-                .map(c -> c.with(c.members(), now(c, lost)))
+                .filter(c -> !survivors(c.members(), lost).isEmpty())
+                .map(c -> c.with(c.members(), consumerStateAfterLoss(c, lost)))
                 .toList();
         List<StreamState.Copy> copies = before.now().copies().stream()
                 .filter(c -> !lost.contains(c.server()))
                 .toList();
-        ServerName leader = leader(members, members.size(), before.now().leader(), lost);
-        boolean seen = !alive(members, lost).isEmpty();
+        ServerName leader =
+                leaderAfterLoss(members, members.size(), before.now().leader(), lost);
+        boolean hasSurvivor = !survivors(members, lost).isEmpty();
         return before.with(
-                seen ? members : List.of(),
+                hasSurvivor ? members : List.of(),
                 consumers,
                 new StreamState.Now(before.now().listed(), leader, copies, null, List.of()));
     }
 
-    private static ConsumerState.@Nullable Now now(ConsumerState before, Set<ServerName> lost) {
+    private static ConsumerState.@Nullable Now consumerStateAfterLoss(ConsumerState before, Set<ServerName> lost) {
         ConsumerState.Now now = before.now();
-        boolean quorate = alive(before.members(), lost).size()
+        boolean hasQuorum = survivors(before.members(), lost).size()
                 >= Quorum.of(before.members().size());
-        return now == null || lost.contains(now.leader()) || !quorate ? null : now;
+        return now == null || lost.contains(now.leader()) || !hasQuorum ? null : now;
     }
 
     /** The leader of a group after a loss: the same, or the first that is left; null without a majority. */
-    private static @Nullable ServerName leader(
+    private static @Nullable ServerName leaderAfterLoss(
             List<Member> members, int size, @Nullable ServerName before, Set<ServerName> lost) {
-        List<ServerName> alive = alive(members, lost);
+        List<ServerName> alive = survivors(members, lost);
         return before == null || alive.size() < Quorum.of(size) ? null : alive.contains(before) ? before : alive.get(0);
     }
 
-    private static List<ServerName> alive(List<Member> members, Set<ServerName> lost) {
+    private static List<ServerName> survivors(List<Member> members, Set<ServerName> lost) {
         return members.stream()
                 .flatMap(m -> Stream.ofNullable(m.name()))
                 .filter(n -> !lost.contains(n))
                 .toList();
     }
 
-    private static Member away(Member member) {
-        var now = new Member.Now(false, true, member.now().lag(), LONG_AGO);
+    private static Member asOffline(Member member) {
+        var now = new Member.Now(false, true, member.now().lag(), TIME_SINCE_LOSS);
         return new Member(member.name(), member.peer(), now);
     }
 
-    private static ServerState seeing(ServerState server, @Nullable ServerName leader, int size) {
+    private static ServerState withMetaView(ServerState server, @Nullable ServerName leader, int size) {
         ServerState.MetaView view = server.now().meta();
         return view == null
                 ? server
@@ -129,7 +136,7 @@ public final class AfterLoss {
                         server.now().with(new ServerState.MetaView(leader, size, view.quorumNeeded(), view.rescue())));
     }
 
-    private static ServerState server(ServerModel server, ClusterModel cluster, ServerVersion version) {
+    private static ServerState healthyServer(ServerModel server, ClusterModel cluster, ServerVersion version) {
         ServerName name = server.name();
         List<String> tags = server.tags().stream().map(Tag::fold).toList();
         var view = server.votes() ? new ServerState.MetaView(null, 0, 0, false) : null;
@@ -139,21 +146,23 @@ public final class AfterLoss {
                 name, name.peerId(), version, cluster.name(), cluster.domain(), server.site(), tags, state, now);
     }
 
-    private static StreamState stream(StreamSpec spec, List<String> tags, Places places, Set<ServerName> lost) {
-        List<ServerName> replicas = replicas(places.of(tags), spec.replicas(), lost);
-        StreamSpec.Config is = spec.config();
+    private static StreamState healthyStream(
+            StreamSpec spec, List<String> tags, PlacementSlots slots, Set<ServerName> lost) {
+        List<ServerName> replicas = worstCasePeers(slots.of(tags), spec.replicas(), lost);
+        StreamSpec.Config declared = spec.config();
         String request = StreamRequest.of(spec, tags);
-        var config =
-                new StreamConfig(spec.replicas(), null, tags, is.subjects(), is.storage(), is.retention(), request);
+        var config = new StreamConfig(
+                spec.replicas(), null, tags, declared.subjects(), declared.storage(), declared.retention(), request);
         List<StreamState.Copy> copies =
                 replicas.stream().map(s -> new StreamState.Copy(s, 1, 0, 1, 1)).toList();
         var now = new StreamState.Now(replicas.isEmpty() ? null : replicas.get(0), copies);
-        return new StreamState(spec.account().text(), spec.name().text(), config, members(replicas), List.of(), now);
+        return new StreamState(
+                spec.account().text(), spec.name().text(), config, currentMembers(replicas), List.of(), now);
     }
 
     /** The replicas of a stream, of which as many as possible are on lost servers. */
-    private static List<ServerName> replicas(List<Set<ServerName>> places, int replicas, Set<ServerName> lost) {
-        return places.stream()
+    private static List<ServerName> worstCasePeers(List<Set<ServerName>> slots, int replicas, Set<ServerName> lost) {
+        return slots.stream()
                 .map(p -> p.stream()
                         .filter(lost::contains)
                         .findFirst()
@@ -163,7 +172,7 @@ public final class AfterLoss {
                 .toList();
     }
 
-    private static List<Member> members(Collection<ServerName> servers) {
+    private static List<Member> currentMembers(Collection<ServerName> servers) {
         return servers.stream()
                 .map(s -> new Member(s, s.peerId(), new Member.Now(true, false, 0, Duration.ZERO)))
                 .toList();

@@ -28,81 +28,84 @@ public record Failures(
 
     /** Returns whether so many sets can be tried. */
     public static boolean feasible(int servers, int count) {
-        return Sets.count(servers, count) <= MOST_SETS;
+        return Combinations.count(servers, count) <= MOST_SETS;
     }
 
-    static Failures of(List<List<Group>> alike, List<ServerName> servers, int count) {
-        List<Alike> groups = alike.stream().map(g -> new Alike(g, servers)).toList();
+    static Failures of(List<List<Group>> equivalentGroups, List<ServerName> servers, int count) {
+        List<IndexedGroups> groups = equivalentGroups.stream()
+                .map(g -> new IndexedGroups(g, servers))
+                .toList();
         long metaStops = 0;
         long streamsStop = 0;
         long streamsLost = 0;
-        var most = new Harm(0, GroupFate.SURVIVES, 0, 0);
+        var worstSeverity = new LossSeverity(0, GroupFate.SURVIVES, 0, 0);
         int[] worst = {};
-        for (Iterator<int[]> sets = Sets.of(servers.size(), count).iterator(); sets.hasNext(); ) {
+        for (Iterator<int[]> sets = Combinations.of(servers.size(), count).iterator(); sets.hasNext(); ) {
             int[] lost = sets.next();
-            Harm harm = harm(groups, lost);
-            metaStops += harm.meta() == GroupFate.SURVIVES ? 0 : 1;
-            streamsStop += harm.streamsLost() + harm.streamsStopped() > 0 ? 1 : 0;
-            streamsLost += harm.streamsLost() > 0 ? 1 : 0;
-            if (harm.compareTo(most) > 0) {
-                most = harm;
+            LossSeverity severity = severityOf(groups, lost);
+            metaStops += severity.meta() == GroupFate.SURVIVES ? 0 : 1;
+            streamsStop += severity.streamsLost() + severity.streamsStopped() > 0 ? 1 : 0;
+            streamsLost += severity.streamsLost() > 0 ? 1 : 0;
+            if (severity.compareTo(worstSeverity) > 0) {
+                worstSeverity = severity;
                 worst = lost;
             }
         }
         List<ServerName> first = Arrays.stream(worst).mapToObj(servers::get).toList();
         LossCase loss = first.isEmpty() ? null : LossCase.of(first);
-        return new Failures(count, Sets.count(servers.size(), count), metaStops, streamsStop, streamsLost, loss);
+        return new Failures(
+                count, Combinations.count(servers.size(), count), metaStops, streamsStop, streamsLost, loss);
     }
 
-    private static Harm harm(List<Alike> all, int[] lost) {
+    private static LossSeverity severityOf(List<IndexedGroups> all, int[] lost) {
         int streamsLost = 0;
         int streamsStopped = 0;
         int consumersHarmed = 0;
-        for (Alike groups : all) {
-            GroupFate fate = groups.fate(lost);
-            if (fate != GroupFate.SURVIVES) {
+        for (IndexedGroups groups : all) {
+            GroupFate outcome = groups.outcomeOf(lost);
+            if (outcome != GroupFate.SURVIVES) {
                 switch (groups.first.kind()) {
                     case META -> {}
                     case CONSUMER -> consumersHarmed += groups.count;
                     case STREAM -> {
-                        streamsLost += fate == GroupFate.LOST ? groups.count : 0;
-                        streamsStopped += fate == GroupFate.LOST ? 0 : groups.count;
+                        streamsLost += outcome == GroupFate.LOST ? groups.count : 0;
+                        streamsStopped += outcome == GroupFate.LOST ? 0 : groups.count;
                     }
                 }
             }
         }
-        return new Harm(streamsLost, all.get(0).fate(lost), streamsStopped, consumersHarmed);
+        return new LossSeverity(streamsLost, all.get(0).outcomeOf(lost), streamsStopped, consumersHarmed);
     }
 
     /** Groups that have the same fate in every loss, with numbers for servers and places, since there can be millions of sets. */
-    private static final class Alike {
+    private static final class IndexedGroups {
         private final Group first;
         private final int count;
         /** For each server, the place that it is part of; -1 if no member can be on it. */
-        private final int[] places;
+        private final int[] slotByServer;
 
-        Alike(List<Group> groups, List<ServerName> servers) {
+        IndexedGroups(List<Group> groups, List<ServerName> servers) {
             first = groups.get(0);
             count = groups.size();
-            places = new int[servers.size()];
-            Arrays.fill(places, -1);
-            for (int place = 0; place < first.places().size(); place++) {
-                for (ServerName server : first.places().get(place)) {
-                    int at = servers.indexOf(server);
-                    if (at >= 0) {
-                        places[at] = place;
+            slotByServer = new int[servers.size()];
+            Arrays.fill(slotByServer, -1);
+            for (int place = 0; place < first.slots().size(); place++) {
+                for (ServerName server : first.slots().get(place)) {
+                    int index = servers.indexOf(server);
+                    if (index >= 0) {
+                        slotByServer[index] = place;
                     }
                 }
             }
         }
 
-        GroupFate fate(int[] lost) {
+        GroupFate outcomeOf(int[] lost) {
             int hits = 0;
             for (int i = 0; i < lost.length; i++) {
-                int place = places[lost[i]];
+                int place = slotByServer[lost[i]];
                 boolean hit = place >= 0;
                 for (int j = 0; j < i; j++) {
-                    hit &= places[lost[j]] != place;
+                    hit &= slotByServer[lost[j]] != place;
                 }
                 hits += hit ? 1 : 0;
             }

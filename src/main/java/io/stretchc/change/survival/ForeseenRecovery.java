@@ -27,10 +27,14 @@ public record ForeseenRecovery(
     /** The way back from a loss, as a command and its cost, or why there is none. */
     public SurvivalTable.Recovery of(LossCase loss) {
         if (observed != null) {
-            return told(plan(loss).orElse(null));
+            return summarize(plan(loss).orElse(null));
         }
-        AlikeStreams alike = AlikeStreams.of(topology);
-        return told(new ForeseenRecovery(alike.once(), source, null).plan(loss).orElse(null), alike::steps);
+        RepresentativeStreams representatives = RepresentativeStreams.of(topology);
+        return summarize(
+                new ForeseenRecovery(representatives.topology(), source, null)
+                        .plan(loss)
+                        .orElse(null),
+                representatives::countSteps);
     }
 
     /**
@@ -38,24 +42,24 @@ public record ForeseenRecovery(
      *
      * @param result null if nothing could be planned
      */
-    public static SurvivalTable.Recovery told(@Nullable PlanResult result) {
-        return told(result, p -> p.steps().size());
+    public static SurvivalTable.Recovery summarize(@Nullable PlanResult result) {
+        return summarize(result, p -> p.steps().size());
     }
 
-    private static SurvivalTable.Recovery told(@Nullable PlanResult result, ToIntFunction<Plan> counted) {
+    private static SurvivalTable.Recovery summarize(@Nullable PlanResult result, ToIntFunction<Plan> stepCounter) {
         if (result == null) {
             return new SurvivalTable.Recovery(0, "not planned: the topology has no `server_version`");
         }
         if (result instanceof PlanResult.Planned planned) {
             Technique technique = planned.plan().strategy().technique();
-            int steps = counted.applyAsInt(planned.plan());
-            String by = technique == null ? "" : ", by " + technique.title();
-            return new SurvivalTable.Recovery(steps, steps + " steps" + by);
+            int steps = stepCounter.applyAsInt(planned.plan());
+            String techniqueText = technique == null ? "" : ", by " + technique.title();
+            return new SurvivalTable.Recovery(steps, steps + " steps" + techniqueText);
         }
-        String why = result instanceof PlanResult.Refused refused
+        String reason = result instanceof PlanResult.Refused refused
                 ? "none: " + refused.reasons().get(0).sentence()
                 : "none needed";
-        return new SurvivalTable.Recovery(0, why);
+        return new SurvivalTable.Recovery(0, reason);
     }
 
     /** What the planner makes of a loss; empty if the release is not known. */
@@ -66,10 +70,10 @@ public record ForeseenRecovery(
         }
         ClusterSnapshot after = observed == null
                 ? AfterLoss.declared(topology, java.util.Objects.requireNonNull(version), loss.servers())
-                : AfterLoss.observed(observed, loss.servers());
+                : AfterLoss.ofObservedCluster(observed, loss.servers());
         SiteName lost = loss.name();
-        ResolvedTopology there = FailureScope.in(topology, lost);
-        return Optional.of(
-                Planner.plan(new PlanInput(there, source, after, "sha256:foreseen", null), new Scenario.Recover(lost)));
+        ResolvedTopology scoped = FailureScope.in(topology, lost);
+        return Optional.of(Planner.plan(
+                new PlanInput(scoped, source, after, "sha256:foreseen", null), new Scenario.Recover(lost)));
     }
 }

@@ -34,10 +34,10 @@ public enum GroupFate {
     }
 
     /** The fate of a group of this size with this many members left. */
-    static GroupFate of(int size, int left, boolean directReads) {
-        if (size == 0 || left >= Quorum.of(size)) { // without members there is nothing to lose
+    static GroupFate of(int size, int survivors, boolean directReads) {
+        if (size == 0 || survivors >= Quorum.of(size)) { // without members there is nothing to lose
             return SURVIVES;
         }
-        return left == 0 ? LOST : directReads ? READ_ONLY : NO_QUORUM;
+        return survivors == 0 ? LOST : directReads ? READ_ONLY : NO_QUORUM;
     }
 }

@@ -23,14 +23,14 @@ public final class Groups {
     public static List<Group> declared(ResolvedTopology topology) {
         var groups = new ArrayList<Group>();
         ClusterModel cluster = topology.backbone();
-        var places = new Places(cluster);
-        groups.add(meta(cluster.hasMetaGroup() ? ServerModel.names(cluster.voters()) : List.of()));
+        var placementSlots = new PlacementSlots(cluster);
+        groups.add(metaGroup(cluster.hasMetaGroup() ? ServerModel.names(cluster.voters()) : List.of()));
         for (StreamSpec stream : topology.source().streams()) {
             StreamSpec.Config config = stream.config();
-            boolean direct = config.allowDirect() || (config.mirror() != null && config.mirrorDirect());
-            List<Set<ServerName>> able = places.of(topology.source().tags(stream));
+            boolean directReads = config.allowDirect() || (config.mirror() != null && config.mirrorDirect());
+            List<Set<ServerName>> slots = placementSlots.of(topology.source().tags(stream));
             String account = stream.account().text();
-            groups.add(new Group(Kind.STREAM, account, stream.name().text(), stream.replicas(), able, direct));
+            groups.add(new Group(Kind.STREAM, account, stream.name().text(), stream.replicas(), slots, directReads));
         }
         return groups;
     }
@@ -38,41 +38,42 @@ public final class Groups {
     /** The groups as observed. */
     public static List<Group> observed(ClusterSnapshot snapshot, ResolvedTopology topology) {
         var groups = new ArrayList<Group>();
-        List<ServerName> voters = names(snapshot.meta().members(), topology);
-        boolean unknown = voters.isEmpty() && topology.backbone().hasMetaGroup();
-        groups.add(meta(unknown ? ServerModel.names(topology.backbone().voters()) : voters));
+        List<ServerName> voters = namesOf(snapshot.meta().members(), topology);
+        boolean areVotersUnknown = voters.isEmpty() && topology.backbone().hasMetaGroup();
+        groups.add(metaGroup(
+                areVotersUnknown ? ServerModel.names(topology.backbone().voters()) : voters));
         for (StreamState stream : snapshot.streams()) {
             StreamConfig config = stream.config();
-            boolean direct = config.json().contains("\"allow_direct\":true")
+            boolean directReads = config.json().contains("\"allow_direct\":true")
                     || (config.mirror().isPresent() && config.json().contains("\"mirror_direct\":true"));
-            List<ServerName> members = names(stream.members(), topology);
+            List<ServerName> members = namesOf(stream.members(), topology);
             if (!members.isEmpty()) {
-                groups.add(Group.placed(Kind.STREAM, stream.account(), stream.name(), members, direct));
+                groups.add(Group.onServers(Kind.STREAM, stream.account(), stream.name(), members, directReads));
             }
             for (ConsumerState consumer : stream.consumers()) {
-                List<ServerName> holders = names(consumer.members(), topology);
-                if (consumer.durable() && !holders.isEmpty()) {
+                List<ServerName> consumerPeers = namesOf(consumer.members(), topology);
+                if (consumer.durable() && !consumerPeers.isEmpty()) {
                     String name = stream.name() + " > " + consumer.name();
-                    groups.add(Group.placed(Kind.CONSUMER, stream.account(), name, holders, false));
+                    groups.add(Group.onServers(Kind.CONSUMER, stream.account(), name, consumerPeers, false));
                 }
             }
         }
         return groups;
     }
 
-    private static Group meta(List<ServerName> voters) {
-        return Group.placed(Kind.META, "", "", voters, false);
+    private static Group metaGroup(List<ServerName> voters) {
+        return Group.onServers(Kind.META, "", "", voters, false);
     }
 
     /** Names of members; one that is known by its peer id only is named by the topology, or by that id. */
-    private static List<ServerName> names(List<Member> members, ResolvedTopology topology) {
+    private static List<ServerName> namesOf(List<Member> members, ResolvedTopology topology) {
         return members.stream()
-                .map(m -> m.name() != null ? m.name() : named(m, topology))
+                .map(m -> m.name() != null ? m.name() : resolveName(m, topology))
                 .distinct()
                 .toList();
     }
 
-    private static ServerName named(Member member, ResolvedTopology topology) {
+    private static ServerName resolveName(Member member, ResolvedTopology topology) {
         return topology.backbone()
                 .all()
                 .map(ServerModel::name)

@@ -29,54 +29,60 @@ import java.util.TreeSet;
  */
 public record Reserve(OptionalInt streams, SortedMap<SiteName, Boolean> sites) {
     /** A group with several members, and those that work. */
-    private record Living(int size, List<ServerName> working) {
-        static Living of(MembershipView who, int size, List<Member> members, boolean led) {
-            return new Living(
+    private record LiveGroup(int size, List<ServerName> healthyPeers) {
+        static LiveGroup of(MembershipView membership, int size, List<Member> members, boolean hasLeader) {
+            return new LiveGroup(
                     members.isEmpty() ? 0 : size,
                     members.stream()
-                            .filter(m -> !who.silent(m) && (!led || m.keepsUp()))
-                            .flatMap(m -> who.name(m).stream())
+                            .filter(m -> !membership.silent(m) && (!hasLeader || m.keepsUp()))
+                            .flatMap(m -> membership.name(m).stream())
                             .toList());
         }
 
-        static Living of(MembershipView who, StreamState stream) {
+        static LiveGroup of(MembershipView membership, StreamState stream) {
             return of(
-                    who, stream.members().size(), stream.members(), stream.now().leader() != null);
+                    membership,
+                    stream.members().size(),
+                    stream.members(),
+                    stream.now().leader() != null);
         }
 
         long margin(Set<ServerName> lost) {
-            return working.stream().filter(s -> !lost.contains(s)).count() - Quorum.of(size);
+            return healthyPeers.stream().filter(s -> !lost.contains(s)).count() - Quorum.of(size);
         }
     }
 
     /** Without a leader, snapshots of earlier releases do not have the members of the meta group: then they are those of the topology. */
-    private static Living meta(ResolvedTopology topology, MembershipView who, MetaGroup meta) {
+    private static LiveGroup metaGroup(ResolvedTopology topology, MembershipView membership, MetaGroup meta) {
         List<ServerName> voters = ServerModel.names(topology.backbone().voters());
         return meta.members().isEmpty()
-                ? new Living(
+                ? new LiveGroup(
                         voters.size(),
-                        voters.stream().filter(n -> who.server(n).isPresent()).toList())
-                : Living.of(who, meta.size(), meta.members(), meta.now().leader() != null);
+                        voters.stream()
+                                .filter(n -> membership.server(n).isPresent())
+                                .toList())
+                : LiveGroup.of(
+                        membership, meta.size(), meta.members(), meta.now().leader() != null);
     }
 
     /** The reserve of an observed cluster. As for {@code ok-to-stop}, only members count that answer and keep up. */
-    public static Reserve of(ResolvedTopology topology, ClusterSnapshot seen) {
-        var who = new MembershipView(topology.backbone(), seen);
-        List<Living> streams = seen.streams().stream()
-                .map(s -> Living.of(who, s))
+    public static Reserve of(ResolvedTopology topology, ClusterSnapshot snapshot) {
+        var membership = new MembershipView(topology.backbone(), snapshot);
+        List<LiveGroup> streams = snapshot.streams().stream()
+                .map(s -> LiveGroup.of(membership, s))
                 .filter(g -> g.size() > 1)
                 .toList();
-        var all = new ArrayList<>(streams);
-        all.add(meta(topology, who, seen.meta()));
-        seen.streams().stream()
+        var groups = new ArrayList<>(streams);
+        groups.add(metaGroup(topology, membership, snapshot.meta()));
+        snapshot.streams().stream()
                 .flatMap(s -> s.consumers().stream())
                 .filter(ConsumerState::durable)
-                .forEach(c -> all.add(Living.of(who, c.members().size(), c.members(), c.now() != null)));
-        all.removeIf(g -> g.size() < 2);
+                .forEach(c -> groups.add(LiveGroup.of(membership, c.members().size(), c.members(), c.now() != null)));
+        groups.removeIf(g -> g.size() < 2);
         var sites = new TreeMap<SiteName, Boolean>();
         for (LossCase site : LossCase.ofSites(topology)) {
             var lost = new TreeSet<>(site.servers());
-            sites.put(site.sites().get(0), all.stream().allMatch(g -> g.margin(lost) >= 0));
+            sites.put(site.sites().get(0), groups.stream().allMatch(g -> g.margin(lost) >= 0));
         }
         return new Reserve(
                 streams.stream().mapToInt(g -> (int) g.margin(Set.of())).min(), sites);

@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
  * count.
  */
 public final class Survival {
-    private final List<List<Group>> alike;
+    private final List<List<Group>> equivalentGroups;
 
     /** For groups of which the first is the meta group. */
     public Survival(List<Group> groups) {
-        alike = Group.alike(groups);
+        equivalentGroups = Group.groupByEquivalence(groups);
     }
 
     /**
@@ -37,27 +37,27 @@ public final class Survival {
             @JsonProperty("harm") Map<Group.Kind, Map<GroupFate, Integer>> harm,
             @JsonProperty("harmed") List<Group> harmed) {
         /** The number of groups of a kind with a fate. */
-        public int count(Group.Kind kind, GroupFate fate) {
-            return harm.getOrDefault(kind, Map.of()).getOrDefault(fate, 0);
+        public int count(Group.Kind kind, GroupFate outcome) {
+            return harm.getOrDefault(kind, Map.of()).getOrDefault(outcome, 0);
         }
     }
 
     /** The effect of one loss. */
-    public Effect of(LossCase loss) {
+    public Effect effectOf(LossCase loss) {
         Map<Group.Kind, Map<GroupFate, Integer>> harm = new EnumMap<>(Group.Kind.class);
         var harmed = new ArrayList<Group>();
-        for (List<Group> groups : alike) {
+        for (List<Group> groups : equivalentGroups) {
             Group group = groups.get(0);
-            GroupFate fate = group.fate(loss.servers());
+            GroupFate outcome = group.fate(loss.servers());
             if (group.kind() != Group.Kind.META) {
                 harm.computeIfAbsent(group.kind(), k -> new EnumMap<>(GroupFate.class))
-                        .merge(fate, groups.size(), Integer::sum);
+                        .merge(outcome, groups.size(), Integer::sum);
             }
-            if (fate != GroupFate.SURVIVES) {
+            if (outcome != GroupFate.SURVIVES) {
                 harmed.addAll(groups);
             }
         }
-        Group meta = alike.get(0).get(0);
+        Group meta = equivalentGroups.get(0).get(0);
         return new Effect(loss, meta.fate(loss.servers()), meta.left(loss.servers()), harm, harmed);
     }
 
@@ -83,15 +83,17 @@ public final class Survival {
      *
      * @param sites the loss of each site
      */
-    public List<Breaking> breaking(List<LossCase> sites) {
-        return alike.stream().map(groups -> breaking(groups, sites)).toList();
+    public List<Breaking> breakingPoints(List<LossCase> sites) {
+        return equivalentGroups.stream()
+                .map(groups -> breakingPoint(groups, sites))
+                .toList();
     }
 
-    private static Breaking breaking(List<Group> groups, List<LossCase> sites) {
+    private static Breaking breakingPoint(List<Group> groups, List<LossCase> sites) {
         Group group = groups.get(0);
         int servers = group.size() - Quorum.of(group.size()) + 1;
         for (int size = 1; size <= sites.size(); size++) {
-            List<LossCase> found = Sets.of(sites.size(), size)
+            List<LossCase> found = Combinations.of(sites.size(), size)
                     .map(chosen -> union(sites, chosen))
                     .filter(loss -> group.fate(loss.servers()) != GroupFate.SURVIVES)
                     .toList();
@@ -103,15 +105,16 @@ public final class Survival {
     }
 
     private static LossCase union(List<LossCase> losses, int[] chosen) {
-        List<LossCase> some = Arrays.stream(chosen).mapToObj(losses::get).toList();
-        List<SiteName> sites = some.stream().flatMap(l -> l.sites().stream()).toList();
+        List<LossCase> selected = Arrays.stream(chosen).mapToObj(losses::get).toList();
+        List<SiteName> sites =
+                selected.stream().flatMap(l -> l.sites().stream()).toList();
         Set<ServerName> servers =
-                some.stream().flatMap(l -> l.servers().stream()).collect(Collectors.toSet());
+                selected.stream().flatMap(l -> l.servers().stream()).collect(Collectors.toSet());
         return new LossCase(sites, Set.of(), servers);
     }
 
     /** Any {@code count} servers at once: what the loss of each such set does. */
     public Failures failures(List<ServerName> servers, int count) {
-        return Failures.of(alike, servers, count);
+        return Failures.of(equivalentGroups, servers, count);
     }
 }

@@ -58,7 +58,7 @@ public record SurvivalTable(
      * Makes the table.
      *
      * @param losses the losses to show; empty for each site and each server
-     * @param most the number of servers up to which any so many are lost at once
+     * @param maxFailures the number of servers up to which any so many are lost at once
      * @param recovery the way back from a loss, which is asked for where something stops
      */
     public static SurvivalTable of(
@@ -66,7 +66,7 @@ public record SurvivalTable(
             List<Group> groups,
             boolean observed,
             List<LossCase> losses,
-            int most,
+            int maxFailures,
             Function<LossCase, Recovery> recovery) {
         var survival = new Survival(groups);
         List<LossCase> sites = LossCase.ofSites(topology);
@@ -76,12 +76,12 @@ public record SurvivalTable(
                 : losses;
         List<ServerName> servers = ServerModel.names(topology.backbone().servers());
         var failures = new ArrayList<Failures>();
-        for (int count = 1; count <= Math.min(most, servers.size()); count++) {
+        for (int count = 1; count <= Math.min(maxFailures, servers.size()); count++) {
             failures.add(survival.failures(servers, count));
         }
         return new SurvivalTable(
                 topology.backbone().name(),
-                observed ? List.of() : shares(topology.backbone()),
+                observed ? List.of() : connectedClusters(topology.backbone()),
                 observed,
                 topology.backbone().version(),
                 servers.size(),
@@ -89,14 +89,14 @@ public record SurvivalTable(
                 count(groups, Group.Kind.STREAM),
                 count(groups, Group.Kind.CONSUMER),
                 shown.stream()
-                        .map(survival::of)
+                        .map(survival::effectOf)
                         .map(e -> new Row(e, e.harmed().isEmpty() ? null : recovery.apply(e.loss())))
                         .toList(),
                 failures,
-                survival.breaking(sites));
+                survival.breakingPoints(sites));
     }
 
-    private static List<String> shares(ClusterModel cluster) {
+    private static List<String> connectedClusters(ClusterModel cluster) {
         return cluster.gateway() == null
                 ? List.of()
                 : cluster.gateway().others(cluster.name()).stream()

@@ -58,9 +58,9 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
         return outcome instanceof Done done ? new Done(done.world().settled()) : outcome;
     }
 
-    private StreamMoveEffects on(StreamAction action) {
+    private StreamEffects effectsOn(StreamAction action) {
         StreamGroup known = world.stream(action.stream());
-        return new StreamMoveEffects(world, known == null ? StreamGroup.unknown(action.stream()) : known);
+        return new StreamEffects(world, known == null ? StreamGroup.unknown(action.stream()) : known);
     }
 
     @Override
@@ -95,7 +95,7 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
         if (world.meta().leader() != null) {
             return new AlreadyDone(world);
         }
-        World elected = world.elected();
+        World elected = world.afterElection();
         if (elected.meta().leader() == null) {
             Meta meta = world.meta();
             return new Stuck(
@@ -109,10 +109,10 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
     /** A server that joined becomes current soon; one that the leader does not list never does (2.10.27 at a busy start). */
     @Override
     public Outcome awaitMembers(AwaitMembers action) {
-        World elected = world.elected();
+        World elected = world.afterElection();
         Meta meta = elected.meta();
         if (meta.leader() == null) {
-            return noLeader();
+            return refusedWithoutLeader();
         }
         for (ServerName server : action.awaitedMembers()) {
             if (!meta.peers().contains(server) || !elected.here().contains(server)) {
@@ -126,7 +126,7 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
     @Override
     public Outcome awaitNaturalQuorum(AwaitNaturalQuorum action) {
         Meta meta = world.meta();
-        return meta.rescue().isEmpty() ? new AlreadyDone(world) : new Done(world.with(meta.lapsed()));
+        return meta.rescue().isEmpty() ? new AlreadyDone(world) : new Done(world.with(meta.withNaturalQuorum()));
     }
 
     /** {@code META.RESCUE} on 2.15.1: one reply per server, 10224 where a leader is known or the number is out of range. */
@@ -151,29 +151,29 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
                 lowered.put(name, action.quorum());
             }
         }
-        return new Done(world.with(meta.lowered(lowered)));
+        return new Done(world.with(meta.withLoweredQuorums(lowered)));
     }
 
     @Override
     public Outcome removePeer(RemovePeer action) {
-        return new Removal(world).of(action.server());
+        return new PeerRemovalEffects(world).remove(action.server());
     }
 
     @Override
     public Outcome moveStream(MoveStream action) {
-        return on(action).to(action.tags());
+        return effectsOn(action).move(action.tags());
     }
 
     @Override
     public Outcome scaleStream(ScaleStream action) {
-        return on(action).scaled(action.replicas());
+        return effectsOn(action).scale(action.replicas());
     }
 
     @Override
     public Outcome createStream(CreateStream action) {
         return world.streams().containsKey(action.stream())
                 ? new AlreadyDone(world)
-                : on(action).restored(action.tags(), action.replicas(), 0);
+                : effectsOn(action).restore(action.tags(), action.replicas(), 0);
     }
 
     /** Settings other than placement and replicas are no part of a world. */
@@ -184,19 +184,19 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
 
     @Override
     public Outcome awaitStream(AwaitStream action) {
-        return on(action).await(action.awaitedReplicas() - action.away());
+        return effectsOn(action).await(action.awaitedReplicas() - action.away());
     }
 
     @Override
     public Outcome recreateStream(RecreateStream action) {
-        return on(action).anew(action.tags(), 0);
+        return effectsOn(action).recreate(action.tags(), 0);
     }
 
     /** {@code STREAM.RESTORE} after a deletion: refused when it would replace anything that is held. */
     @Override
     public Outcome restoreStream(RestoreStream action) {
-        return on(action)
-                .restored(action.tags(), action.replicas(), action.backup().lastSequence());
+        return effectsOn(action)
+                .restore(action.tags(), action.replicas(), action.backup().lastSequence());
     }
 
     /** From 2.11 on the leader can be named; before, the step-down is repeated until one of the servers leads. */
@@ -204,7 +204,7 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
     public Outcome moveMetaLeader(MoveMetaLeader action) {
         Meta meta = world.meta();
         if (meta.leader() == null) {
-            return noLeader();
+            return refusedWithoutLeader();
         }
         if (action.preferred().contains(meta.leader())) {
             return new AlreadyDone(world);
@@ -214,23 +214,23 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
                         && meta.peers().contains(s)
                         && meta.informed().contains(s))
                 .findFirst()
-                .<Outcome>map(s -> new Done(world.with(meta.led(s))))
+                .<Outcome>map(s -> new Done(world.with(meta.withLeader(s))))
                 .orElseGet(() -> refused("no replacement peer connected of " + action.preferred() + " (400/10005)"));
     }
 
     @Override
     public Outcome moveStreamLeader(MoveStreamLeader action) {
-        return on(action).lead(action.preferred());
+        return effectsOn(action).transferLeadership(action.preferred());
     }
 
     @Override
     public Outcome removePeerId(RemovePeerId action) {
-        return new Removal(world).of(world.named(action.peer()));
+        return new PeerRemovalEffects(world).remove(world.nameOf(action.peer()));
     }
 
     @Override
     public Outcome removeStreamPeer(RemoveStreamPeer action) {
-        return on(action).without(world.named(action.peer()));
+        return effectsOn(action).removePeer(world.nameOf(action.peer()));
     }
 
     /** Leaders of other streams step down; these keep their members, so they elect others. */
@@ -243,9 +243,9 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
     @Override
     public Outcome verifyCluster(VerifyCluster action) {
         Meta meta = world.meta();
-        World natural = world.with(meta.lapsed());
-        boolean needless = !meta.rescue().isEmpty() && natural.elects(world.here());
-        return new Done(needless ? natural : world);
+        World natural = world.with(meta.withNaturalQuorum());
+        boolean isRescueNeedless = !meta.rescue().isEmpty() && natural.elects(world.here());
+        return new Done(isRescueNeedless ? natural : world);
     }
 
     /**
@@ -254,38 +254,41 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
     @Override
     public Outcome startServer(StartServer action) {
         ServerName name = action.server();
-        Node there = world.nodes().get(name);
-        if (there != null && there.state() != State.DOWN) {
-            boolean same = there.role() == action.role()
-                    && there.state() == State.UP
+        Node node = world.nodes().get(name);
+        if (node != null && node.state() != State.DOWN) {
+            boolean isSameServer = node.role() == action.role()
+                    && node.state() == State.UP
                     && !world.cuts().contains(action.site());
-            return same
+            return isSameServer
                     ? new AlreadyDone(world)
                     : refused(name + " runs already, and a server of the same name is the same member");
         }
-        boolean back = world.removed().contains(name);
-        if (back && !forgotten(action.role())) {
+        boolean wasRemoved = world.removed().contains(name);
+        if (wasRemoved && !isRemovalForgotten(action.role())) {
             return refused(name + " was removed, and is not admitted again under that name");
         }
         State state = world.meta().size() == 0 ? State.PLAIN : State.UP;
-        World up = world.started(
-                new Node(name, action.site(), world.version(), tags(action, there), action.role(), state).started());
-        if (back) {
-            up = up.admitted(name);
+        World started = world.withStartedServer(
+                new Node(name, action.site(), world.version(), tagsAtStart(action, node), action.role(), state)
+                        .afterStart());
+        if (wasRemoved) {
+            started = started.withReadmitted(name);
         }
         if (action.blank()) {
-            up = up.each(s -> s.emptied(List.of(name))).with(up.meta().wiped(name));
+            started = started.mapStreams(s -> s.withEmptyStoresOn(List.of(name)))
+                    .with(started.meta().withEmptyLogOn(name));
         }
         return new Done(
-                up.meta().leader() == null
-                        ? up
-                        : refilled(up.with(up.meta().joined(name).informed(name)), name, back));
+                started.meta().leader() == null
+                        ? started
+                        : refillStreams(
+                                started.with(started.meta().withPeer(name).withLogOn(name)), name, wasRemoved));
     }
 
     /**
      * Returns whether the name is admitted: every member remembers removed names in its memory, and only the leader's memory counts, so a leader that was restarted since admits the name at once (2.10.27, 2.11.17, 2.12.15, 2.15.1). Later releases forget it after five minutes; a server that comes back waits for that, a reserve does not.
      */
-    private boolean forgotten(Role role) {
+    private boolean isRemovalForgotten(Role role) {
         ServerName leader = world.meta().leader();
         return leader != null
                 && (world.forgetful().contains(leader)
@@ -296,55 +299,58 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
     @Override
     public Outcome restartServer(RestartServer action) {
         ServerName name = action.server();
-        Node there = member(name, action.role());
-        if (there == null) {
+        Node node = findJetStreamServer(name, action.role());
+        if (node == null) {
             return refused(name + " is not a server that takes part in JetStream");
         }
-        return world.forgetful().contains(name) ? new AlreadyDone(world) : restarted(there, there.started());
+        return world.forgetful().contains(name) ? new AlreadyDone(world) : restart(node, node.afterStart());
     }
 
     /** Restarts a server with another release. The configuration and the store stay. */
     @Override
     public Outcome upgradeServer(UpgradeServer action) {
-        Node there = member(action.server(), action.role());
-        if (there == null) {
+        Node node = findJetStreamServer(action.server(), action.role());
+        if (node == null) {
             return refused(action.server() + " is not a server that takes part in JetStream");
         }
-        return there.state() != State.DOWN && there.version().equals(action.to())
+        return node.state() != State.DOWN && node.version().equals(action.to())
                 ? new AlreadyDone(world)
-                : restarted(there, there.started().on(action.to()));
+                : restart(node, node.afterStart().withVersion(action.to()));
     }
 
-    private @Nullable Node member(ServerName name, Role role) {
-        Node there = world.nodes().get(name);
-        return there == null || there.role() != role || there.state() == State.DISABLED ? null : there;
+    private @Nullable Node findJetStreamServer(ServerName name, Role role) {
+        Node node = world.nodes().get(name);
+        return node == null || node.role() != role || node.state() == State.DISABLED ? null : node;
     }
 
-    private Outcome restarted(Node before, Node after) {
-        World down = world.with(before.in(State.DOWN)).settled();
-        World up = down.elected().with(after).restarted(after.name());
-        return new Done(up.settled().elected());
+    private Outcome restart(Node before, Node after) {
+        World down = world.with(before.withState(State.DOWN)).settled();
+        World started = down.afterElection().with(after).withRestartedPeer(after.name());
+        return new Done(started.settled().afterElection());
     }
 
     /**
      * Refills streams: 2.15.1 adds a missing replica on a server that joins and matches; other versions did so when the server had been removed before, but not when it was new (2.9.10, 2.10.27, 2.12.15).
      */
-    private static World refilled(World world, ServerName joined, boolean readmitted) {
+    private static World refillStreams(World world, ServerName joined, boolean readmitted) {
         if (world.generation() != Generation.RESCUE && !readmitted) {
             return world;
         }
-        return world.each(s -> {
+        return world.mapStreams(s -> {
             Set<ServerName> members = s.copies().keySet();
-            boolean misses = s.leader() != null && members.size() < s.replicas() && !members.contains(joined);
-            return misses && world.choose(members, s.tags(), members.size() + 1).size() > members.size()
-                    ? s.joined(List.of(joined), StreamGroup.Change.FILLING)
+            boolean lacksReplica = s.leader() != null && members.size() < s.replicas() && !members.contains(joined);
+            return lacksReplica
+                            && world.choosePeers(members, s.tags(), members.size() + 1)
+                                            .size()
+                                    > members.size()
+                    ? s.withAddedPeers(List.of(joined), StreamGroup.Change.FILLING)
                     : s;
         });
     }
 
-    private List<String> tags(StartServer action, @Nullable Node there) {
-        if (there != null && there.role() == action.role()) {
-            return there.tags();
+    private List<String> tagsAtStart(StartServer action, @Nullable Node node) {
+        if (node != null && node.role() == action.role()) {
+            return node.tags();
         }
         return world.reserves().stream()
                 .filter(r -> r.name().equals(action.server()) && r.role() == action.role())
@@ -356,52 +362,52 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
     /** A reload: tags are used at once, and no stream moves (2.10.27, 2.11.17, 2.15.1). A server that does not run cannot be reloaded. */
     @Override
     public Outcome retagServer(RetagServer action) {
-        Node there = running(action.server());
-        return there == null
-                ? unloadable(action.server())
-                : Tag.same(there.tags(), action.tags())
+        Node node = findRunningServer(action.server());
+        return node == null
+                ? refusedReload(action.server())
+                : Tag.same(node.tags(), action.tags())
                         ? new AlreadyDone(world)
-                        : new Done(world.with(there.tagged(action.tags())));
+                        : new Done(world.with(node.withTags(action.tags())));
     }
 
     /** A new configuration: the other servers see its tags, and when the server read it. */
     @Override
     public Outcome configureServer(ConfigureServer action) {
-        Node there = running(action.server());
-        if (there == null) {
-            return unloadable(action.server());
+        Node node = findRunningServer(action.server());
+        if (node == null) {
+            return refusedReload(action.server());
         }
-        Node tagged = there.tagged(action.tags());
-        return action.restart() ? restarted(there, tagged.started()) : new Done(world.with(tagged.reloaded()));
+        Node tagged = node.withTags(action.tags());
+        return action.restart() ? restart(node, tagged.afterStart()) : new Done(world.with(tagged.afterReload()));
     }
 
-    private @Nullable Node running(ServerName server) {
-        Node there = world.nodes().get(server);
-        return there != null && (there.state() == State.PLAIN || world.here().contains(server)) ? there : null;
+    private @Nullable Node findRunningServer(ServerName server) {
+        Node node = world.nodes().get(server);
+        return node != null && (node.state() == State.PLAIN || world.here().contains(server)) ? node : null;
     }
 
     private Outcome refused(String reason) {
         return new Refused(world, reason);
     }
 
-    private Outcome unloadable(ServerName server) {
+    private Outcome refusedReload(ServerName server) {
         return refused(server + " does not run, so that its configuration cannot be reloaded");
     }
 
     @Override
     public Outcome stopServer(StopServer action) {
-        Node there = world.nodes().get(action.server());
-        if (there == null || there.state() == State.DOWN || there.role() != action.role()) {
+        Node node = world.nodes().get(action.server());
+        if (node == null || node.state() == State.DOWN || node.role() != action.role()) {
             return new AlreadyDone(world);
         }
-        World down = world.with(there.in(State.DOWN));
+        World down = world.with(node.withState(State.DOWN));
         return new Done(
                 action.server().equals(world.meta().leader())
-                        ? down.with(down.meta().led(null)).elected()
+                        ? down.with(down.meta().withLeader(null)).afterElection()
                         : down);
     }
 
-    private Outcome noLeader() {
+    private Outcome refusedWithoutLeader() {
         return refused("the meta group has no leader, so the call is not answered (503/10008)");
     }
 }

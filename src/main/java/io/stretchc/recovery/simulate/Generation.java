@@ -26,7 +26,7 @@ public enum Generation {
     }
 
     /** Returns whether an empty server with a new name can cast a vote that counts. */
-    boolean countsStrangers() {
+    boolean countsUnknownVoters() {
         return this == EVERY_VOTE || this == WHOLE_GROUP;
     }
 }

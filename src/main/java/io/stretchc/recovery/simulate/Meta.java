@@ -29,41 +29,42 @@ public record Meta(
         return Quorum.of(size);
     }
 
-    Meta led(@Nullable ServerName by) {
-        return new Meta(peers, size, informed, rescue, rescued, by);
+    Meta withLeader(@Nullable ServerName newLeader) {
+        return new Meta(peers, size, informed, rescue, rescued, newLeader);
     }
 
     /** The group with another member, whose log fills as soon as there is a leader. */
-    Meta joined(ServerName server) {
-        int larger = peers.contains(server) ? size : size + 1;
-        return new Meta(World.with(peers, server), larger, informed, rescue, rescued, leader);
+    Meta withPeer(ServerName server) {
+        int newSize = peers.contains(server) ? size : size + 1;
+        return new Meta(World.with(peers, server), newSize, informed, rescue, rescued, leader);
     }
 
-    Meta informed(ServerName server) {
+    Meta withLogOn(ServerName server) {
         return new Meta(peers, size, World.with(informed, server), rescue, rescued, leader);
     }
 
-    Meta wiped(ServerName server) {
+    Meta withEmptyLogOn(ServerName server) {
         var lowered = new TreeMap<>(rescue);
         lowered.remove(server);
         return new Meta(peers, size, World.without(informed, server), lowered, rescued, leader);
     }
 
-    Meta lowered(SortedMap<ServerName, Integer> to) {
-        return new Meta(peers, size, informed, to, true, leader);
+    Meta withLoweredQuorums(SortedMap<ServerName, Integer> quorums) {
+        return new Meta(peers, size, informed, quorums, true, leader);
     }
 
     /** The group with its natural quorum. */
-    Meta lapsed() {
+    Meta withNaturalQuorum() {
         return new Meta(peers, size, informed, new TreeMap<>(), rescued, leader);
     }
 
     /** The group without a member. A rescue ends when the natural quorum is no higher (2.15.1: after the removals). */
-    Meta without(ServerName server) {
-        int smaller = peers.contains(server) ? size - 1 : size;
+    Meta withoutPeer(ServerName server) {
+        int newSize = peers.contains(server) ? size - 1 : size;
         var lowered = new TreeMap<>(rescue);
-        lowered.values().removeIf(q -> Quorum.of(smaller) <= q);
-        ServerName leads = server.equals(leader) ? null : leader;
-        return new Meta(World.without(peers, server), smaller, informed, lowered, rescued, leads).wiped(server);
+        lowered.values().removeIf(q -> Quorum.of(newSize) <= q);
+        ServerName newLeader = server.equals(leader) ? null : leader;
+        return new Meta(World.without(peers, server), newSize, informed, lowered, rescued, newLeader)
+                .withEmptyLogOn(server);
     }
 }

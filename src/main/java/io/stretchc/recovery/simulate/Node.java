@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param site the site in which it runs; a stand-in runs elsewhere than its original
  * @param tags the tags in lower case
- * @param run id of its process; every start gives it another
- * @param configured when it read its configuration last; empty if it was not asked
+ * @param processId id of its process; every start gives it another
+ * @param configLoadTime when it read its configuration last; empty if it was not asked
  */
 public record Node(
         ServerName name,
@@ -24,8 +24,8 @@ public record Node(
         List<String> tags,
         Role role,
         State state,
-        String run,
-        String configured) {
+        String processId,
+        String configLoadTime) {
     public Node {
         tags = tags.stream().map(Tag::fold).toList();
     }
@@ -51,26 +51,26 @@ public record Node(
         DISABLED
     }
 
-    Node tagged(List<String> others) {
-        return new Node(name, site, version, others, role, state, run, configured);
+    Node withTags(List<String> newTags) {
+        return new Node(name, site, version, newTags, role, state, processId, configLoadTime);
     }
 
-    Node in(State other) {
-        return new Node(name, site, version, tags, role, other, run, configured);
+    Node withState(State newState) {
+        return new Node(name, site, version, tags, role, newState, processId, configLoadTime);
     }
 
-    Node on(ServerVersion other) {
-        return new Node(name, site, other, tags, role, state, run, configured);
+    Node withVersion(ServerVersion newVersion) {
+        return new Node(name, site, newVersion, tags, role, state, processId, configLoadTime);
     }
 
     /** The server after a start: another process with an id of its own. */
-    Node started() {
-        State now = state == State.PLAIN ? State.PLAIN : State.UP;
-        return new Node(name, site, version, tags, role, now, "N" + name + "-2", "at its start");
+    Node afterStart() {
+        State newState = state == State.PLAIN ? State.PLAIN : State.UP;
+        return new Node(name, site, version, tags, role, newState, "N" + name + "-2", "at its start");
     }
 
     /** The server after it read its configuration again. */
-    Node reloaded() {
-        return new Node(name, site, version, tags, role, state, run, "at a reload");
+    Node afterReload() {
+        return new Node(name, site, version, tags, role, state, processId, "at a reload");
     }
 }

@@ -30,72 +30,72 @@ public final class Projection {
     private static final Pattern UNNAMED = Pattern.compile("\\(peer (.*)\\)");
 
     private final World world;
-    private final SortedSet<ServerName> here;
-    private final Map<ServerName, String> peers;
-    private final Knowledge dead;
+    private final SortedSet<ServerName> reachable;
+    private final Map<ServerName, String> peerIds;
+    private final DeadPeerStatus deadPeerStatus;
 
     /** What the meta leader knows of members that do not answer. */
-    private enum Knowledge {
+    private enum DeadPeerStatus {
         /** It counts them as current, right after a kill. */
-        NONE,
+        STILL_CURRENT,
         /** They are no longer current. */
-        BEHIND,
+        NOT_CURRENT,
         /** They are offline, 150 s to 240 s after a kill. */
         OFFLINE
     }
 
-    private Projection(World world, Map<ServerName, String> peers, Knowledge dead) {
+    private Projection(World world, Map<ServerName, String> peerIds, DeadPeerStatus deadPeerStatus) {
         this.world = world;
-        this.here = world.here();
-        this.peers = peers;
-        this.dead = dead;
+        this.reachable = world.here();
+        this.peerIds = peerIds;
+        this.deadPeerStatus = deadPeerStatus;
     }
 
     /** The snapshot of a world whose servers report this name of their cluster. */
     public static ClusterSnapshot of(World world, String cluster) {
-        return new Projection(world, new HashMap<>(), Knowledge.BEHIND).snapshot(cluster, id -> true);
+        return new Projection(world, new HashMap<>(), DeadPeerStatus.NOT_CURRENT).snapshot(cluster, id -> true);
     }
 
     /**
      * The snapshot of a world, with those streams only that the conditions depend on.
      *
-     * @param peers the peer ids that are known; it grows
+     * @param peerIds the peer ids that are known; it grows
      * @param late whether the meta leader still counts members as current that do not answer, as it does for 150 s to
      * 240 s after a kill
      */
-    static ClusterSnapshot of(World world, List<Condition> conditions, Map<ServerName, String> peers, boolean late) {
-        return new Projection(world, peers, late ? Knowledge.NONE : Knowledge.OFFLINE)
+    static ClusterSnapshot of(World world, List<Condition> conditions, Map<ServerName, String> peerIds, boolean late) {
+        return new Projection(world, peerIds, late ? DeadPeerStatus.STILL_CURRENT : DeadPeerStatus.OFFLINE)
                 .snapshot("cluster", id -> conditions.stream().anyMatch(c -> c.concerns(id)));
     }
 
     /** A hash, which is worth keeping when many snapshots are taken. */
-    private String peer(ServerName name) {
-        return peers.computeIfAbsent(name, ServerName::peerId);
+    private String peerIdOf(ServerName name) {
+        return peerIds.computeIfAbsent(name, ServerName::peerId);
     }
 
-    private ClusterSnapshot snapshot(String cluster, Predicate<StreamId> shown) {
+    private ClusterSnapshot snapshot(String cluster, Predicate<StreamId> isIncluded) {
         List<ServerState> servers = world.nodes().values().stream()
-                .filter(this::answers)
-                .map(n -> server(n, cluster))
+                .filter(this::isReachable)
+                .map(n -> toServerState(n, cluster))
                 .toList();
         List<StreamState> streams = world.streams().values().stream()
-                .filter(s -> shown.test(s.id()))
-                .filter(s -> world.meta().leader() != null || held(s))
-                .map(s -> held(s) ? stream(s) : listed(s))
+                .filter(stream -> isIncluded.test(stream.id()))
+                .filter(stream -> world.meta().leader() != null || hasReachablePeer(stream))
+                .map(stream -> hasReachablePeer(stream) ? toStreamState(stream) : toNameOnlyState(stream))
                 .toList();
-        return new ClusterSnapshot(cluster, DOMAIN, servers, meta(), streams, List.of());
+        return new ClusterSnapshot(cluster, DOMAIN, servers, toMetaGroup(), streams, List.of());
     }
 
-    private boolean answers(Node node) {
+    private boolean isReachable(Node node) {
         boolean cutOff = node.site() != null && world.cuts().contains(node.site());
         return node.state() != Node.State.DOWN && !cutOff;
     }
 
-    private ServerState server(Node node, String cluster) {
+    private ServerState toServerState(Node node, String cluster) {
         boolean enabled = node.state() == Node.State.UP;
         return new ServerState(
                 node.name(),
-                peer(node.name()),
+                peerIdOf(node.name()),
                 node.version(),
                 cluster,
                 DOMAIN,
@@ -103,48 +103,49 @@ public final class Projection {
                 node.tags(),
                 enabled ? ServerState.JetStream.ENABLED : ServerState.JetStream.DISABLED,
                 new ServerState.Now(
-                        node.run(),
+                        node.processId(),
                         "2026-01-01T00:00:00Z",
                         null,
-                        node.configured().isEmpty() ? null : node.configured(),
-                        enabled ? view(node.name()) : null,
+                        node.configLoadTime().isEmpty() ? null : node.configLoadTime(),
+                        enabled ? metaViewOf(node.name()) : null,
                         ServerState.Usage.NONE,
                         null,
                         null));
     }
 
-    private ServerState.MetaView view(ServerName server) {
+    private ServerState.MetaView metaViewOf(ServerName server) {
         Meta meta = world.meta();
         Integer lowered = meta.rescue().get(server);
         return new ServerState.MetaView(meta.leader(), meta.size(), lowered == null ? 0 : lowered, lowered != null);
     }
 
     /** Without a leader, only servers of 2.15 and later report the members. */
-    private MetaGroup meta() {
+    private MetaGroup toMetaGroup() {
         Meta meta = world.meta();
         ServerName leader = meta.leader();
-        boolean told = leader != null || world.generation() == Generation.RESCUE;
-        List<Member> members = told
+        boolean listsPeers = leader != null || world.generation() == Generation.RESCUE;
+        List<Member> members = listsPeers
                 ? meta.peers().stream()
-                        .map(p -> member(
+                        .map(p -> toMember(
                                 p,
-                                dead == Knowledge.NONE
-                                        || (here.contains(p) && meta.informed().contains(p)),
-                                dead == Knowledge.OFFLINE && !here.contains(p)))
+                                deadPeerStatus == DeadPeerStatus.STILL_CURRENT
+                                        || (reachable.contains(p)
+                                                && meta.informed().contains(p)),
+                                deadPeerStatus == DeadPeerStatus.OFFLINE && !reachable.contains(p)))
                         .toList()
                 : List.of();
         return new MetaGroup(meta.size(), members, new Now(leader, leader == null ? List.of() : List.of(leader)));
     }
 
-    private boolean held(StreamGroup s) {
-        return s.copies().keySet().stream().anyMatch(c -> here.contains(c));
+    private boolean hasReachablePeer(StreamGroup stream) {
+        return stream.copies().keySet().stream().anyMatch(c -> reachable.contains(c));
     }
 
     /** Of a stream without a copy on a server that answers, the meta leader knows nothing but the name. */
-    private static StreamState listed(StreamGroup s) {
+    private static StreamState toNameOnlyState(StreamGroup stream) {
         return new StreamState(
-                s.id().account(),
-                s.id().name(),
+                stream.id().account(),
+                stream.id().name(),
                 new StreamConfig(0, null, List.of(), List.of(), "", "", "{}"),
                 List.of(),
                 List.of(),
@@ -152,35 +153,36 @@ public final class Projection {
     }
 
     /** A member is current when it answers and holds as much as the others that do, under a leader. */
-    private StreamState stream(StreamGroup s) {
-        Copy most = s.copies().entrySet().stream()
-                .filter(e -> here.contains(e.getKey()))
+    private StreamState toStreamState(StreamGroup stream) {
+        Copy fullest = stream.copies().entrySet().stream()
+                .filter(e -> reachable.contains(e.getKey()))
                 .map(e -> e.getValue())
                 .max(Copy::compareTo)
                 .orElse(Copy.BLANK);
         var members = new ArrayList<Member>();
         var copies = new ArrayList<StreamState.Copy>();
-        s.copies().forEach((server, copy) -> {
-            boolean answers = here.contains(server);
-            members.add(member(server, s.leader() != null && answers && copy.equals(most), false));
-            if (answers) {
-                long last = Math.max(0, copy.last());
+        stream.copies().forEach((server, replica) -> {
+            boolean isReachable = reachable.contains(server);
+            members.add(toMember(server, stream.leader() != null && isReachable && replica.equals(fullest), false));
+            if (isReachable) {
+                long last = Math.max(0, replica.last());
                 copies.add(new StreamState.Copy(server, last, 0, last == 0 ? 0 : 1, last));
             }
         });
         return new StreamState(
-                s.id().account(),
-                s.id().name(),
-                new StreamConfig(s.replicas(), null, s.tags(), List.of(), "file", "limits", "{}"),
+                stream.id().account(),
+                stream.id().name(),
+                new StreamConfig(stream.replicas(), null, stream.tags(), List.of(), "file", "limits", "{}"),
                 members,
                 List.of(),
-                new StreamState.Now(world.meta().leader() == null ? null : true, s.leader(), copies, null, List.of()));
+                new StreamState.Now(
+                        world.meta().leader() == null ? null : true, stream.leader(), copies, null, List.of()));
     }
 
     /** A world calls a peer whose name nobody knows by its id. */
-    private Member member(ServerName name, boolean current, boolean offline) {
+    private Member toMember(ServerName name, boolean current, boolean offline) {
         var now = new Member.Now(current, offline, 0, Duration.ZERO);
         Matcher unnamed = UNNAMED.matcher(name.text());
-        return unnamed.matches() ? new Member(null, unnamed.group(1), now) : new Member(name, peer(name), now);
+        return unnamed.matches() ? new Member(null, unnamed.group(1), now) : new Member(name, peerIdOf(name), now);
     }
 }

@@ -26,43 +26,44 @@ public final class Simulator {
     }
 
     static Proof prove(World start, List<Step> plan, List<LossEntry> losses, Scenario scenario) {
-        var found = new ArrayList<Violation>();
-        ExpectedEndState target = ScenarioTarget.of(start, scenario);
+        var violations = new ArrayList<Violation>();
+        ExpectedEndState expected = ScenarioTarget.of(start, scenario);
         // those that are no members were removed: the plan must not rely on the removal being forgotten
-        List<ServerName> back = target.servers().keySet().stream()
-                .filter(s -> target.servers().get(s) == ExpectedEndState.Server.RUNS)
+        List<ServerName> expectedPeers = expected.servers().keySet().stream()
+                .filter(s -> expected.servers().get(s) == ExpectedEndState.ServerGoal.RUNS)
                 .toList();
-        for (StreamEquivalenceClasses shapes : StreamEquivalenceClasses.of(start.remembering(back), plan, losses)) {
-            Trace trace = Trace.of(shapes.start(), shapes.steps(), shapes.losses(), target);
-            for (Violation v : broken(trace)) {
-                found.add(new Violation(step(v.step(), shapes, plan), v.law(), v.sentence()));
+        for (StreamBatch batch : StreamBatch.partition(start.withRemovalsRemembered(expectedPeers), plan, losses)) {
+            SimulationTrace trace = SimulationTrace.simulate(batch.start(), batch.steps(), batch.losses(), expected);
+            for (Violation violation : findViolations(trace)) {
+                violations.add(
+                        new Violation(step(violation.step(), batch, plan), violation.law(), violation.sentence()));
             }
-            LeadersLast.check(trace, shapes, plan).ifPresent(found::add);
+            LeaderOrderCheck.check(trace, batch, plan).ifPresent(violations::add);
         }
-        return new Proof(found, plan.size() + 1);
+        return new Proof(violations, plan.size() + 1);
     }
 
-    private static List<Violation> broken(Trace trace) {
-        var found = new ArrayList<Violation>();
-        if (trace.failed() != null) {
-            found.add(trace.failed());
+    private static List<Violation> findViolations(SimulationTrace trace) {
+        var violations = new ArrayList<Violation>();
+        if (trace.failure() != null) {
+            violations.add(trace.failure());
         }
-        for (Laws laws : List.of(
-                new OrderLaws(trace),
-                new SplitLaw(trace),
-                new CopyLaws(trace),
-                new LossReportLaw(trace),
-                new EndLaws(trace),
-                new TagLaws(trace),
-                new SameEndLaw(trace),
-                new ConditionLaws(trace))) {
-            laws.check();
-            found.addAll(laws.found);
+        for (SafetyCheck check : List.of(
+                new StepOrderCheck(trace),
+                new SplitBrainCheck(trace),
+                new ReplicaSafetyCheck(trace),
+                new LossReportCheck(trace),
+                new EndStateCheck(trace),
+                new PlacementCheck(trace),
+                new ResumabilityCheck(trace),
+                new StepConditionCheck(trace))) {
+            check.check();
+            violations.addAll(check.violations);
         }
-        return found;
+        return violations;
     }
 
-    private static int step(int step, StreamEquivalenceClasses shapes, List<Step> plan) {
-        return step < shapes.indices().size() ? shapes.indices().get(step) : plan.size();
+    private static int step(int step, StreamBatch batch, List<Step> plan) {
+        return step < batch.indices().size() ? batch.indices().get(step) : plan.size();
     }
 }

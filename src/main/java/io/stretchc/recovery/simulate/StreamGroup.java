@@ -40,7 +40,7 @@ public record StreamGroup(
         /** The member could not be asked; it may have everything that was ever acknowledged. */
         public static final Copy UNSEEN = new Copy(Long.MAX_VALUE);
 
-        boolean blank() {
+        boolean isEmpty() {
             return last < 0;
         }
 
@@ -74,23 +74,23 @@ public record StreamGroup(
     }
 
     /** Returns whether these servers can elect a leader that has none of the messages. */
-    boolean electsBlank(Set<ServerName> voters) {
+    boolean canElectEmptyLeader(Set<ServerName> voters) {
         return copies.entrySet().stream()
-                        .filter(c -> voters.contains(c.getKey()) && c.getValue().blank())
+                        .filter(c -> voters.contains(c.getKey()) && c.getValue().isEmpty())
                         .count()
                 >= quorum();
     }
 
     /** The stream after a while: without a quorum it has no leader, and with one it elects the fullest member, as a shorter log gets no votes. */
-    StreamGroup settled(Set<ServerName> here) {
-        boolean elects = elects(here);
-        if (leader == null ? !elects : elects && here.contains(leader) && copies.containsKey(leader)) {
+    StreamGroup settled(Set<ServerName> reachable) {
+        boolean elects = elects(reachable);
+        if (leader == null ? !elects : elects && reachable.contains(leader) && copies.containsKey(leader)) {
             return this;
         }
-        return led(
+        return withLeader(
                 elects
                         ? copies.entrySet().stream()
-                                .filter(e -> here.contains(e.getKey()))
+                                .filter(e -> reachable.contains(e.getKey()))
                                 .max(Map.Entry.<ServerName, Copy>comparingByValue()
                                         .thenComparing(Map.Entry.<ServerName, Copy>comparingByKey()
                                                 .reversed()))
@@ -100,10 +100,10 @@ public record StreamGroup(
     }
 
     /** The copies that are not blank, on these servers. */
-    SortedMap<ServerName, Copy> held(Set<ServerName> servers) {
+    SortedMap<ServerName, Copy> replicasWithData(Set<ServerName> servers) {
         var held = new TreeMap<>(copies);
         held.keySet().retainAll(servers);
-        held.values().removeIf(Copy::blank);
+        held.values().removeIf(Copy::isEmpty);
         return held;
     }
 
@@ -112,44 +112,44 @@ public record StreamGroup(
         return new StreamGroup(id, 1, List.of(), new TreeMap<>(), null, false, Change.NONE);
     }
 
-    StreamGroup replicated(int many) {
-        return new StreamGroup(id, many, tags, copies, leader, recreated, change);
+    StreamGroup withReplicas(int newReplicas) {
+        return new StreamGroup(id, newReplicas, tags, copies, leader, recreated, change);
     }
 
-    StreamGroup with(SortedMap<ServerName, Copy> others, @Nullable ServerName leads, Change now) {
-        return new StreamGroup(id, replicas, tags, others, leads, recreated, now);
+    StreamGroup withPeers(SortedMap<ServerName, Copy> newPeers, @Nullable ServerName newLeader, Change newChange) {
+        return new StreamGroup(id, replicas, tags, newPeers, newLeader, recreated, newChange);
     }
 
-    StreamGroup tagged(List<String> others) {
-        return new StreamGroup(id, replicas, others, copies, leader, recreated, change);
+    StreamGroup withTags(List<String> newTags) {
+        return new StreamGroup(id, replicas, newTags, copies, leader, recreated, change);
     }
 
-    StreamGroup led(@Nullable ServerName by) {
-        return with(copies, by, change);
+    StreamGroup withLeader(@Nullable ServerName newLeader) {
+        return withPeers(copies, newLeader, change);
     }
 
     /** The group without a member; if that one led, it needs another leader. */
-    StreamGroup without(ServerName member, Change now) {
-        var rest = new TreeMap<>(copies);
-        rest.remove(member);
-        return with(rest, member.equals(leader) ? null : leader, now);
+    StreamGroup withoutPeer(ServerName member, Change newChange) {
+        var remaining = new TreeMap<>(copies);
+        remaining.remove(member);
+        return withPeers(remaining, member.equals(leader) ? null : leader, newChange);
     }
 
     /** The group with these members, too; those that are new have nothing yet. */
-    StreamGroup joined(Collection<ServerName> members, Change now) {
+    StreamGroup withAddedPeers(Collection<ServerName> members, Change newChange) {
         var all = new TreeMap<>(copies);
         members.forEach(s -> all.putIfAbsent(s, Copy.BLANK));
-        return with(all, leader, now);
+        return withPeers(all, leader, newChange);
     }
 
     /** The same group, in which these members have lost what they had. */
-    StreamGroup emptied(Collection<ServerName> members) {
+    StreamGroup withEmptyStoresOn(Collection<ServerName> members) {
         var left = new TreeMap<>(copies);
         left.replaceAll((member, copy) -> members.contains(member) ? Copy.BLANK : copy);
-        return with(left, leader, change);
+        return withPeers(left, leader, change);
     }
 
-    StreamGroup anew(List<String> where, SortedMap<ServerName, Copy> members, @Nullable ServerName leads) {
-        return new StreamGroup(id, replicas, where, members, leads, true, Change.NONE);
+    StreamGroup recreatedOn(List<String> newTags, SortedMap<ServerName, Copy> members, @Nullable ServerName newLeader) {
+        return new StreamGroup(id, replicas, newTags, members, newLeader, true, Change.NONE);
     }
 }

@@ -58,9 +58,9 @@ public record World(
 
     /** The oldest version of the servers that run. */
     public ServerVersion version() {
-        SortedSet<ServerName> here = here();
+        SortedSet<ServerName> reachable = here();
         return nodes.values().stream()
-                .filter(n -> here.isEmpty() || here.contains(n.name()))
+                .filter(n -> reachable.isEmpty() || reachable.contains(n.name()))
                 .map(Node::version)
                 .min(Comparator.naturalOrder())
                 .orElseThrow(() -> new IllegalStateException("a world without servers"));
@@ -74,40 +74,42 @@ public record World(
 
     /** Servers that run, take part in JetStream, and see each other: all except those of sites that are cut off. */
     public SortedSet<ServerName> here() {
-        var here = new TreeSet<ServerName>();
+        var reachable = new TreeSet<ServerName>();
         nodes.values().stream()
                 .filter(n -> n.state() == Node.State.UP)
                 .filter(n -> n.site() == null || !cuts.contains(n.site()))
-                .forEach(n -> here.add(n.name()));
-        return here;
+                .forEach(n -> reachable.add(n.name()));
+        return reachable;
     }
 
     /** Returns whether these servers, seeing only each other, can elect a leader of the meta group. */
     public boolean elects(Set<ServerName> voters) {
-        return ElectionModel.of(this, voters).elects();
+        return ElectionModel.of(this, voters).canElectLeader();
     }
 
     /** The world after the changes that groups make by themselves: leaders without a quorum step down, and streams elect others. */
     World settled() {
-        SortedSet<ServerName> here = here();
+        SortedSet<ServerName> reachable = here();
         ServerName leader = meta.leader();
-        World now = leader != null && (!here.contains(leader) || !elects(here)) ? with(meta.led(null)) : this;
-        return now.each(s -> s.settled(here));
+        World now = leader != null && (!reachable.contains(leader) || !elects(reachable))
+                ? with(meta.withLeader(null))
+                : this;
+        return now.mapStreams(s -> s.settled(reachable));
     }
 
     /** Elects a leader of the meta group if there is none and these servers can; running servers that were not removed then join and learn the group's state. */
-    World elected() {
+    World afterElection() {
         if (meta.leader() != null || !elects(here())) {
             return this;
         }
-        SortedSet<ServerName> here = here();
-        Meta group = meta.led(here.stream()
+        SortedSet<ServerName> reachable = here();
+        Meta group = meta.withLeader(reachable.stream()
                 .filter(s -> meta.peers().contains(s) && meta.informed().contains(s))
                 .findFirst()
                 .orElse(null));
-        for (ServerName server : here) {
+        for (ServerName server : reachable) {
             if (!removed.contains(server)) {
-                group = group.joined(server).informed(server);
+                group = group.withPeer(server).withLogOn(server);
             }
         }
         return with(group);
@@ -119,24 +121,26 @@ public record World(
      * @param members the members of the stream, which stay if they match
      * @return as many servers as wanted, or fewer if there are no more
      */
-    List<ServerName> choose(Collection<ServerName> members, List<String> tags, int wanted) {
-        List<ServerName> stay =
+    List<ServerName> choosePeers(Collection<ServerName> members, List<String> tags, int wanted) {
+        List<ServerName> remaining =
                 candidates(here().stream().filter(members::contains).toList(), List.of(), tags);
-        return Stream.concat(stay.stream(), candidates(here(), stay, tags).stream())
+        return Stream.concat(remaining.stream(), candidates(here(), remaining, tags).stream())
                 .limit(wanted)
                 .toList();
     }
 
     /** Another server for a stream, besides the members that stay and instead of the one that leaves. */
-    Optional<ServerName> another(Collection<ServerName> stay, @Nullable ServerName leaves, List<String> tags) {
-        List<ServerName> others = here().stream().filter(n -> !n.equals(leaves)).toList();
-        return candidates(others, stay, tags).stream().findFirst();
+    Optional<ServerName> chooseAdditionalPeer(
+            Collection<ServerName> remaining, @Nullable ServerName leaving, List<String> tags) {
+        List<ServerName> others =
+                here().stream().filter(n -> !n.equals(leaving)).toList();
+        return candidates(others, remaining, tags).stream().findFirst();
     }
 
     private List<ServerName> candidates(
-            Collection<ServerName> servers, Collection<ServerName> stay, List<String> tags) {
+            Collection<ServerName> servers, Collection<ServerName> remaining, List<String> tags) {
         return Tag.candidates(
-                servers.stream().filter(n -> meta.peers().contains(n)).toList(), stay, tags, uniquePrefix(), n -> {
+                servers.stream().filter(n -> meta.peers().contains(n)).toList(), remaining, tags, uniquePrefix(), n -> {
                     Node node = nodes.get(n);
                     return node == null ? List.of() : node.tags();
                 });
@@ -144,44 +148,44 @@ public record World(
 
     /** The name of a peer; null for null. */
     @Nullable
-    ServerName named(@Nullable Peer peer) {
-        return peer == null ? null : peer.name() == null ? named(peer.id()) : peer.name();
+    ServerName nameOf(@Nullable Peer peer) {
+        return peer == null ? null : peer.name() == null ? nameOf(peer.id()) : peer.name();
     }
 
     /** The member or node with this id; if there is none, the name that it would have: a peer with an unknown name is called by its id. */
-    ServerName named(String peer) {
+    ServerName nameOf(String peer) {
         return Stream.concat(nodes.keySet().stream(), meta.peers().stream())
                 .filter(n -> peer.equals(n.peerId()))
                 .findFirst()
                 .orElseGet(() -> new ServerName(new Peer(peer, null).label()));
     }
 
-    static <T> SortedSet<T> with(SortedSet<T> some, T one) {
-        var all = new TreeSet<>(some);
-        all.add(one);
+    static <T> SortedSet<T> with(SortedSet<T> set, T element) {
+        var all = new TreeSet<>(set);
+        all.add(element);
         return all;
     }
 
-    static <T> SortedSet<T> without(SortedSet<T> some, T one) {
-        var rest = new TreeSet<>(some);
-        rest.remove(one);
+    static <T> SortedSet<T> without(SortedSet<T> set, T element) {
+        var rest = new TreeSet<>(set);
+        rest.remove(element);
         return rest;
     }
 
     /** Returns whether these servers admit removed names: a follower is made leader for that, which is no way home. */
-    boolean admitsBy(List<ServerName> leaders) {
+    boolean wouldAdmitRemovedNames(List<ServerName> leaders) {
         return !removed.isEmpty() && forgetful.containsAll(leaders);
     }
 
     /** Servers of a site. */
     SortedSet<ServerName> of(SiteName site) {
-        var there = new TreeSet<ServerName>();
-        nodes.values().stream().filter(n -> site.equals(n.site())).forEach(n -> there.add(n.name()));
-        return there;
+        var names = new TreeSet<ServerName>();
+        nodes.values().stream().filter(n -> site.equals(n.site())).forEach(n -> names.add(n.name()));
+        return names;
     }
 
     /** The same world, in which a server was started, and with it its site. */
-    World started(Node node) {
+    World withStartedServer(Node node) {
         var left = new TreeSet<>(cuts);
         left.removeIf(site -> site.equals(node.site()));
         return new World(declared, nodes, reserves, meta, streams, left, attested, removed, forgetful).with(node);
@@ -208,7 +212,7 @@ public record World(
     }
 
     /** The same world, in which each stream has become another. */
-    World each(UnaryOperator<StreamGroup> change) {
+    World mapStreams(UnaryOperator<StreamGroup> change) {
         var all = new TreeMap<>(streams);
         all.replaceAll((id, stream) -> change.apply(stream));
         return with(all);
@@ -224,24 +228,24 @@ public record World(
     }
 
     /** The world in which a removed name is admitted again: the leader tells all others. */
-    World admitted(ServerName server) {
+    World withReadmitted(ServerName server) {
         return new World(declared, nodes, reserves, meta, streams, cuts, attested, without(removed, server), forgetful);
     }
 
     /** The same world, in which the group remembers that these were removed, unless they are members. */
-    World remembering(Collection<ServerName> names) {
+    World withRemovalsRemembered(Collection<ServerName> names) {
         var all = new TreeSet<>(removed);
         names.stream().filter(n -> !meta.peers().contains(n)).forEach(all::add);
         return new World(declared, nodes, reserves, meta, streams, cuts, attested, all, forgetful);
     }
 
     /** The same world, in which no member was restarted since a removal. */
-    World mindful() {
+    World clearRestartedMembers() {
         return new World(declared, nodes, reserves, meta, streams, cuts, attested, removed, new TreeSet<>());
     }
 
     /** The world in which a member was restarted and has forgotten the removals. */
-    World restarted(ServerName server) {
+    World withRestartedPeer(ServerName server) {
         return new World(declared, nodes, reserves, meta, streams, cuts, attested, removed, with(forgetful, server));
     }
 }

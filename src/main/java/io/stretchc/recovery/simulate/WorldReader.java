@@ -36,66 +36,66 @@ import org.jspecify.annotations.Nullable;
 final class WorldReader {
     private final ClusterSnapshot snapshot;
     private final ResolvedTopology topology;
-    private final MembershipView who;
+    private final MembershipView membership;
     private final Declared declared;
-    private final ServerVersion oldest;
-    private List<Node> away = List.of();
-    private final Map<List<String>, List<String>> folded = new HashMap<>();
+    private final ServerVersion oldestVersion;
+    private List<Node> unreachablePeers = List.of();
+    private final Map<List<String>, List<String>> foldedTags = new HashMap<>();
     private final TreeMap<ServerName, Node> nodes = new TreeMap<>();
 
     WorldReader(ClusterSnapshot snapshot, ResolvedTopology topology) {
         this.snapshot = snapshot.naming(topology.everyName());
         this.topology = topology;
-        who = new MembershipView(topology.backbone(), this.snapshot);
+        membership = new MembershipView(topology.backbone(), this.snapshot);
         declared = new Declared(topology);
-        oldest = snapshot.release()
+        oldestVersion = snapshot.release()
                 .or(() -> Optional.ofNullable(topology.backbone().version()))
                 .orElse(ServerFact.SUPPORTED.since());
     }
 
     World read() {
         var reserves = new ArrayList<>(
-                topology.backbone().reserves().stream().map(this::down).toList());
-        topology.backbone().voters().forEach(s -> nodes.put(s.name(), down(s)));
-        snapshot.members().forEach(s -> nodes.put(s.name(), answering(s)));
+                topology.backbone().reserves().stream().map(this::stoppedNode).toList());
+        topology.backbone().voters().forEach(s -> nodes.put(s.name(), stoppedNode(s)));
+        snapshot.members().forEach(s -> nodes.put(s.name(), reachableNode(s)));
         // a server of a connected cluster votes in the same meta group, and no stream of this cluster can be there
         snapshot.partners()
-                .forEach(s -> nodes.put(s.name(), node(s, null, List.of(Tag.NO_STREAMS), Role.SERVER, State.UP)));
+                .forEach(s -> nodes.put(s.name(), toNode(s, null, List.of(Tag.NO_STREAMS), Role.SERVER, State.UP)));
         // the original of a running stand-in may take its place again
         topology.backbone().voters().stream()
                 .filter(s -> Objects.requireNonNull(nodes.get(s.name())).role() == Role.STAND_IN)
-                .forEach(s -> reserves.add(down(s)));
-        Meta meta = meta();
-        meta.peers().forEach(this::known);
-        away = meta.peers().stream()
+                .forEach(s -> reserves.add(stoppedNode(s)));
+        Meta meta = readMetaGroup();
+        meta.peers().forEach(this::addUnknownServer);
+        unreachablePeers = meta.peers().stream()
                 .flatMap(p -> Optional.ofNullable(nodes.get(p)).stream())
-                .filter(n -> !up(n))
+                .filter(n -> !isUp(n))
                 .toList();
         var streams = new TreeMap<StreamId, StreamGroup>();
         for (StreamState s : snapshot.streams()) {
-            StreamGroup group = group(s);
+            StreamGroup group = readStream(s);
             streams.put(group.id(), group);
         }
         var cuts = new TreeSet<SiteName>();
         for (Node node : nodes.values()) {
             SiteName site = node.site();
-            if (site != null && nodes.values().stream().noneMatch(n -> site.equals(n.site()) && up(n))) {
+            if (site != null && nodes.values().stream().noneMatch(n -> site.equals(n.site()) && isUp(n))) {
                 cuts.add(site);
             }
         }
         // a meta leader lists all streams of the accounts that could be asked
-        boolean listed = snapshot.meta().now().leader() != null
+        boolean areAllStreamsListed = snapshot.meta().now().leader() != null
                 && snapshot.gaps().stream().noneMatch(g -> g.subject().startsWith("account "))
                 && snapshot.streams().stream()
                         .anyMatch(s -> Boolean.TRUE.equals(s.now().listed()));
-        if (!cuts.isEmpty() && !listed) {
-            unseen(streams);
+        if (!cuts.isEmpty() && !areAllStreamsListed) {
+            addUnreportedStreams(streams);
         }
-        var run = new TreeSet<ServerName>();
-        topology.backbone().servers().forEach(s -> run.add(s.name()));
-        snapshot.partners().forEach(s -> run.add(s.name()));
+        var declaredServers = new TreeSet<ServerName>();
+        topology.backbone().servers().forEach(s -> declaredServers.add(s.name()));
+        snapshot.partners().forEach(s -> declaredServers.add(s.name()));
         return new World(
-                new Declaration(Tag.fold(topology.backbone().uniqueTag().prefix()), run, topology.source()),
+                new Declaration(Tag.fold(topology.backbone().uniqueTag().prefix()), declaredServers, topology.source()),
                 nodes,
                 reserves,
                 meta,
@@ -106,39 +106,47 @@ final class WorldReader {
                 new TreeSet<>());
     }
 
-    private static boolean up(Node node) {
+    private static boolean isUp(Node node) {
         return node.state() != State.DOWN;
     }
 
-    private Node down(ServerModel s) {
-        return new Node(s.name(), s.site(), oldest, s.tags(), s.role(), State.DOWN);
+    private Node stoppedNode(ServerModel server) {
+        return new Node(server.name(), server.site(), oldestVersion, server.tags(), server.role(), State.DOWN);
     }
 
-    private Node answering(ServerState s) {
-        ServerModel model = who.model(s).orElse(null);
-        SiteName site = model == null ? topology.source().siteOf(s.tags()).orElse(s.site()) : model.site();
+    private Node reachableNode(ServerState server) {
+        ServerModel model = membership.model(server).orElse(null);
+        SiteName site = model == null ? topology.source().siteOf(server.tags()).orElse(server.site()) : model.site();
         boolean plain = model != null && !model.votes();
-        State state = s.jetstream() != JetStream.DISABLED ? State.UP : plain ? State.PLAIN : State.DISABLED;
+        State state = server.jetstream() != JetStream.DISABLED ? State.UP : plain ? State.PLAIN : State.DISABLED;
         Role role = model == null ? Role.SERVER : model.role();
-        return node(s, site, s.tags(), role, state);
+        return toNode(server, site, server.tags(), role, state);
     }
 
-    private static Node node(ServerState s, @Nullable SiteName site, List<String> tags, Role role, State state) {
-        String configured = Objects.requireNonNullElse(s.now().configured(), "");
-        return new Node(s.name(), site, s.version(), tags, role, state, s.now().id(), configured);
+    private static Node toNode(ServerState server, @Nullable SiteName site, List<String> tags, Role role, State state) {
+        String configured = Objects.requireNonNullElse(server.now().configured(), "");
+        return new Node(
+                server.name(),
+                site,
+                server.version(),
+                tags,
+                role,
+                state,
+                server.now().id(),
+                configured);
     }
 
-    private void known(ServerName name) {
-        nodes.computeIfAbsent(name, n -> new Node(n, null, oldest, List.of(), Role.SERVER, State.DOWN));
+    private void addUnknownServer(ServerName name) {
+        nodes.computeIfAbsent(name, n -> new Node(n, null, oldestVersion, List.of(), Role.SERVER, State.DOWN));
     }
 
-    private static ServerName name(Member member) {
+    private static ServerName nameOf(Member member) {
         return member.name() != null ? member.name() : new ServerName(member.label());
     }
 
-    private Meta meta() {
+    private Meta readMetaGroup() {
         var peers = new TreeSet<ServerName>();
-        snapshot.meta().members().forEach(m -> peers.add(name(m)));
+        snapshot.meta().members().forEach(m -> peers.add(nameOf(m)));
         if (peers.isEmpty()) {
             List<ServerName> declared =
                     topology.backbone().voters().stream().map(ServerModel::name).toList();
@@ -146,14 +154,14 @@ final class WorldReader {
         }
         int size = snapshot.meta().size() > 0 ? snapshot.meta().size() : peers.size();
         var rescue = new TreeMap<ServerName, Integer>();
-        for (ServerState s : snapshot.voters()) {
-            ServerState.MetaView view = s.now().meta();
+        for (ServerState server : snapshot.voters()) {
+            ServerState.MetaView view = server.now().meta();
             if (view != null && view.rescue()) {
-                rescue.put(s.name(), view.quorumNeeded());
+                rescue.put(server.name(), view.quorumNeeded());
             }
         }
         var informed = new TreeSet<>(peers);
-        snapshot.members().stream().filter(ServerState::emptyVoter).forEach(s -> informed.remove(s.name()));
+        snapshot.members().stream().filter(ServerState::emptyVoter).forEach(server -> informed.remove(server.name()));
         // a server outside any cluster decides alone
         ServerName leader = snapshot.ungrouped() && !peers.isEmpty()
                 ? peers.first()
@@ -162,74 +170,75 @@ final class WorldReader {
     }
 
     /** Declared streams without a copy on an answering server: without a meta leader, no server reports that they exist. */
-    private void unseen(Map<StreamId, StreamGroup> streams) {
+    private void addUnreportedStreams(Map<StreamId, StreamGroup> streams) {
         for (StreamSpec spec : declared.all()) {
             var id = StreamId.of(spec);
             List<String> tags = declared.tags(spec);
             streams.putIfAbsent(
                     id,
                     new StreamGroup(
-                            id, spec.replicas(), tags, guessed(tags, spec.replicas()), null, false, Change.NONE));
+                            id, spec.replicas(), tags, guessPeers(tags, spec.replicas()), null, false, Change.NONE));
         }
     }
 
     /** The holders of a stream without a copy on an answering server, which are unknown: members that are away, best with its tags. */
-    private SortedMap<ServerName, StreamGroup.Copy> guessed(List<String> tags, int replicas) {
-        var copies = new TreeMap<ServerName, StreamGroup.Copy>();
-        away.stream()
+    private SortedMap<ServerName, StreamGroup.Copy> guessPeers(List<String> tags, int replicas) {
+        var peers = new TreeMap<ServerName, StreamGroup.Copy>();
+        unreachablePeers.stream()
                 .sorted(Comparator.comparing(n -> !n.tags().containsAll(tags)))
                 .limit(replicas)
-                .forEach(n -> copies.put(n.name(), StreamGroup.Copy.UNSEEN));
-        return copies;
+                .forEach(n -> peers.put(n.name(), StreamGroup.Copy.UNSEEN));
+        return peers;
     }
 
-    private StreamGroup group(StreamState s) {
-        var copies = new TreeMap<ServerName, StreamGroup.Copy>();
-        for (Member member : s.members()) {
-            ServerName name = name(member);
-            known(name);
+    private StreamGroup readStream(StreamState stream) {
+        var peers = new TreeMap<ServerName, StreamGroup.Copy>();
+        for (Member member : stream.members()) {
+            ServerName name = nameOf(member);
+            addUnknownServer(name);
             // a server that answers has reported its copies: after its store was emptied, it has none
-            boolean answers = up(Objects.requireNonNull(nodes.get(name)));
-            copies.put(name, answers ? StreamGroup.Copy.BLANK : StreamGroup.Copy.UNSEEN);
+            boolean isReachable = isUp(Objects.requireNonNull(nodes.get(name)));
+            peers.put(name, isReachable ? StreamGroup.Copy.BLANK : StreamGroup.Copy.UNSEEN);
         }
-        s.now()
+        stream.now()
                 .copies()
-                .forEach(c -> copies.computeIfPresent(c.server(), (n, k) -> new StreamGroup.Copy(c.lastSequence())));
-        level(s, copies);
+                .forEach(c -> peers.computeIfPresent(c.server(), (n, k) -> new StreamGroup.Copy(c.lastSequence())));
+        levelCurrentReplicas(stream, peers);
         // the meta leader names a stream whose copies and configuration no answering server has
-        boolean unknown = s.config().replicas() == 0;
-        Optional<StreamSpec> spec = unknown ? declared.of(s) : Optional.empty();
+        boolean isConfigUnknown = stream.config().replicas() == 0;
+        Optional<StreamSpec> spec = isConfigUnknown ? declared.of(stream) : Optional.empty();
         List<String> tags = spec.map(declared::tags)
-                .orElse(folded.computeIfAbsent(s.config().placementTags(), Tag::folded));
-        int replicas = unknown
-                ? spec.map(StreamSpec::replicas).orElse(copies.size())
-                : s.config().replicas();
+                .orElse(foldedTags.computeIfAbsent(stream.config().placementTags(), Tag::folded));
+        int replicas = isConfigUnknown
+                ? spec.map(StreamSpec::replicas).orElse(peers.size())
+                : stream.config().replicas();
         return new StreamGroup(
-                StreamId.of(s),
+                StreamId.of(stream),
                 replicas,
                 tags,
-                copies.isEmpty() ? guessed(tags, replicas) : copies,
-                s.now().leader(),
+                peers.isEmpty() ? guessPeers(tags, replicas) : peers,
+                stream.now().leader(),
                 false,
-                copies.size() > replicas ? Change.FILLING : Change.NONE); // a move is under way
+                peers.size() > replicas ? Change.FILLING : Change.NONE); // a move is under way
     }
 
     /**
      * Servers are observed one after another while the stream goes on: among members that keep up, a later one reports more, but none of them stays behind.
      */
-    private void level(StreamState s, NavigableMap<ServerName, StreamGroup.Copy> copies) {
-        if (s.now().leader() == null) {
+    private void levelCurrentReplicas(StreamState stream, NavigableMap<ServerName, StreamGroup.Copy> peers) {
+        if (stream.now().leader() == null) {
             return;
         }
-        List<ServerName> current = s.members().stream()
+        List<ServerName> current = stream.members().stream()
                 .filter(Member::keepsUp)
-                .map(WorldReader::name)
-                .filter(n -> s.now().copies().stream().anyMatch(c -> c.server().equals(n)))
+                .map(WorldReader::nameOf)
+                .filter(n ->
+                        stream.now().copies().stream().anyMatch(c -> c.server().equals(n)))
                 .toList();
         current.stream()
-                .map(copies::get)
+                .map(peers::get)
                 .filter(java.util.Objects::nonNull)
                 .max(Comparator.naturalOrder())
-                .ifPresent(most -> current.forEach(n -> copies.put(n, most)));
+                .ifPresent(fullest -> current.forEach(n -> peers.put(n, fullest)));
     }
 }

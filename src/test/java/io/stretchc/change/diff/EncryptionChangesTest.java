@@ -40,7 +40,7 @@ class EncryptionChangesTest {
             key: { env: A }                       | key: { env: B }, prev_key: { env: A }
             key: { env: B }, prev_key: { env: A } | key: { env: B }
             """)
-    void whatTheServerConvertsIsAllowed(String before, String after) {
+    void aKeyChangeThatTheServerCanConvertIsAllowed(String before, String after) {
         assertThat(obstacles(before, after)).isEmpty();
     }
 
@@ -55,14 +55,14 @@ class EncryptionChangesTest {
                 Diffs.comparison().survival(),
                 name -> "b");
 
-        assertThat(TopologyComparison.obstacles(comparison.servers(world.look(), topology)))
+        assertThat(TopologyComparison.findRolloutObstacles(comparison.servers(world.look(), topology)))
                 .singleElement()
                 .asString()
                 .contains("`a1` may be unable to read its store", "--from");
     }
 
     private static List<String> obstacles(String before, String after) {
-        return TopologyComparison.obstacles(Diffs.comparison().servers(topology(before), topology(after)));
+        return TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(topology(before), topology(after)));
     }
 
     private static ResolvedTopology topology(String jetstream) {

@@ -39,7 +39,7 @@ final class StreamsAtRiskTest {
     private static final String GATEWAY =
             TOPOLOGY + "gateway: { clusters: [{ name: B, hosts: [\"10.1.0.1:7222\"] }] }\n";
 
-    private static List<String> declared(String before, String after) {
+    private static List<String> streamWarnings(String before, String after) {
         return Diffs.of(before, after, null).warnings().stream()
                 .filter(w -> w.kind() == Warning.Kind.STREAMS)
                 .map(Warning::text)
@@ -47,62 +47,67 @@ final class StreamsAtRiskTest {
     }
 
     @Test
-    void whatHarmsStreamsIsNamed() {
-        assertThat(declared(TOPOLOGY, GATEWAY)).singleElement().asString().contains("gateways", "`n1`", "backup");
-        assertThat(declared(ALONE, TOPOLOGY)).singleElement().asString().contains("`n1` ran alone", "restore-stream");
-        assertThat(declared(
+    void everyDestructiveChangeGetsAWarning() {
+        assertThat(streamWarnings(TOPOLOGY, GATEWAY)).singleElement().asString().contains("gateways", "`n1`", "backup");
+        assertThat(streamWarnings(ALONE, TOPOLOGY))
+                .singleElement()
+                .asString()
+                .contains("`n1` ran alone", "restore-stream");
+        assertThat(streamWarnings(
                         TOPOLOGY, TOPOLOGY.replace("name: APP", "name: SHOP").replace("account: APP", "account: SHOP")))
                 .singleElement()
                 .asString()
                 .contains("streams of `APP`");
-        assertThat(declared(TOPOLOGY, ALONE)).singleElement().asString().contains("`n1` belonged to a cluster");
-        assertThat(declared(TOPOLOGY, TOPOLOGY.replace("store_dir: /data", "store_dir: /disk")))
+        assertThat(streamWarnings(TOPOLOGY, ALONE)).singleElement().asString().contains("`n1` belonged to a cluster");
+        assertThat(streamWarnings(TOPOLOGY, TOPOLOGY.replace("store_dir: /data", "store_dir: /disk")))
                 .singleElement()
                 .asString()
                 .contains("empty");
-        assertThat(declared(TOPOLOGY, TOPOLOGY.replace("host: 10.0.0.3", "host: 10.0.0.3, jetstream: false")))
+        assertThat(streamWarnings(TOPOLOGY, TOPOLOGY.replace("host: 10.0.0.3", "host: 10.0.0.3, jetstream: false")))
                 .singleElement()
                 .asString()
                 .contains("switched off on `n3`");
     }
 
     @Test
-    void theFirstAccountTakesTheStreamsOfTheGlobalOne() {
+    void addingTheFirstAccountWarnsOfTheStreamsOfTheGlobalAccount() {
         String before = TOPOLOGY.replaceAll("(?m)^ *- \\{ name: APP.*\n", "").replace("account: APP", "account: $G");
 
-        assertThat(declared(before, TOPOLOGY)).singleElement().asString().contains("streams of `$G`");
+        assertThat(streamWarnings(before, TOPOLOGY)).singleElement().asString().contains("streams of `$G`");
     }
 
     @Test
-    void whatHarmsNoStreamIsNotNamed() {
-        assertThat(declared(GATEWAY, GATEWAY.replace("10GB", "20GB"))).isEmpty();
-        assertThat(declared(TOPOLOGY, TOPOLOGY.replace("name: A,", "name: A, domain: hub,")))
+    void aHarmlessChangeGetsNoWarning() {
+        assertThat(streamWarnings(GATEWAY, GATEWAY.replace("10GB", "20GB"))).isEmpty();
+        assertThat(streamWarnings(TOPOLOGY, TOPOLOGY.replace("name: A,", "name: A, domain: hub,")))
                 .isEmpty();
-        assertThat(declared(TOPOLOGY, TOPOLOGY.replace("accounts:", "accounts:\n  - { name: NEW, users: [] }")))
+        assertThat(streamWarnings(TOPOLOGY, TOPOLOGY.replace("accounts:", "accounts:\n  - { name: NEW, users: [] }")))
                 .isEmpty();
     }
 
     @Test
-    void streamsThatWereSeenDecide() {
+    void aNewStoreDirectoryIsARiskOnlyForObservedStreamsWithFewerThanThreeReplicas() {
         ResolvedTopology topology = Topologies.resolve(TOPOLOGY);
-        ClusterSnapshot seen = AfterLoss.declared(topology, new ServerVersion(2, 12, 15), Set.of());
+        ClusterSnapshot snapshot = AfterLoss.declared(topology, new ServerVersion(2, 12, 15), Set.of());
         ResolvedTopology moved = Topologies.resolve(TOPOLOGY.replace("store_dir: /data", "store_dir: /disk"));
         List<ServerChange> changes = Diffs.comparison().servers(topology, moved);
-        ClusterSnapshot whole = new ClusterSnapshot(
-                seen.cluster(),
-                seen.domain(),
-                seen.servers(),
-                seen.meta(),
-                seen.streams().stream().filter(s -> s.name().equals("THREE")).toList(),
-                seen.gaps());
+        ClusterSnapshot onlyReplicated = new ClusterSnapshot(
+                snapshot.cluster(),
+                snapshot.domain(),
+                snapshot.servers(),
+                snapshot.meta(),
+                snapshot.streams().stream()
+                        .filter(s -> s.name().equals("THREE"))
+                        .toList(),
+                snapshot.gaps());
 
-        assertThat(StreamsAtRisk.of(seen, moved, changes)).hasSize(1);
-        assertThat(StreamsAtRisk.of(whole, moved, changes)).isEmpty();
+        assertThat(StreamsAtRisk.of(snapshot, moved, changes)).hasSize(1);
+        assertThat(StreamsAtRisk.of(onlyReplicated, moved, changes)).isEmpty();
     }
 
     /** Streams in memory have a limit of their own. */
     @Test
-    void aLimitBelowWhatIsInUseIsNamed() {
+    void aLimitLoweredBelowTheUsageIsARisk() {
         String before = TOPOLOGY.replace("max_file_store: 10GB", "max_file_store: 10GB, max_memory_store: 2GB");
         ResolvedTopology topology = Topologies.resolve(before);
         ResolvedTopology lower =
@@ -119,7 +124,7 @@ final class StreamsAtRiskTest {
     }
 
     @Test
-    void aFirstLimitBelowWhatIsInUseIsNamed() {
+    void aNewLimitBelowTheUsageIsARisk() {
         ResolvedTopology topology = Topologies.resolve(TOPOLOGY);
         ResolvedTopology limited = Topologies.resolve(TOPOLOGY.replace("10GB", "10GB, max_memory_store: 1MB"));
         World world = World.of(topology).with("THREE", new World.Stream("n1", "n2", "n3"));

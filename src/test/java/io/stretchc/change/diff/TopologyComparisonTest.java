@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 
 class TopologyComparisonTest {
     @Test
-    void tagsReloadAndAUniqueTagRestarts() {
+    void changedTagsNeedAReloadAndAChangedUniqueTagARestart() {
         assertThat(effects("[\"ha:2\"] }\n    arbiters", "[\"ha:3\"] }\n    arbiters"))
                 .containsEntry("us_3", ServerChange.Effect.RELOAD)
                 .containsEntry("us_1", ServerChange.Effect.NONE);
@@ -53,7 +53,7 @@ class TopologyComparisonTest {
     }
 
     @Test
-    void noServerCanTakeAnotherClusterName() {
+    void renamingTheClusterIsImpossibleForEveryServer() {
         TopologyDiff diff = diff("name: STRETCH", "name: OTHER", null);
 
         assertThat(diff.servers()).extracting(ServerChange::effect).containsOnly(ServerChange.Effect.IMPOSSIBLE);
@@ -61,31 +61,33 @@ class TopologyComparisonTest {
     }
 
     @Test
-    void whatBothEndsOfARouteMustShareNeverChangesAtOnce() {
-        String login = "defaults:\n  extra: { cluster: { authorization: { user: a, password: { env: P } } } }";
+    void changingRouteCredentialsOrTlsInOneStepGetsAWarning() {
+        String credentials = "defaults:\n  extra: { cluster: { authorization: { user: a, password: { env: P } } } }";
         String tls = "tls: { cluster: { cert_file: a.crt, key_file: a.key, ca_file: ca.crt } }\nsites:";
 
-        assertThat(routes("defaults:", login, "user: a", "user: b")).isEqualTo(1);
-        assertThat(routes(
+        assertThat(countRouteWarnings("defaults:", credentials, "user: a", "user: b"))
+                .isEqualTo(1);
+        assertThat(countRouteWarnings(
                         "sites:", tls, "a.crt, key_file: a.key, ca_file: ca.crt", "b.crt, key_file: b.key, ca_file: b"))
                 .isEqualTo(1);
-        assertThat(routes(
+        assertThat(countRouteWarnings(
                         "sites:",
                         "sites:",
                         "defaults:",
                         "  unique_tag: \"rack:\"\n" + tls.replace("sites", "defaults")))
                 .isEqualTo(1);
 
-        assertThat(routes("defaults:", "defaults:", "defaults:", login)).isZero();
-        assertThat(routes("sites:", tls, "ca_file: ca.crt", "ca_file: both.crt"))
+        assertThat(countRouteWarnings("defaults:", "defaults:", "defaults:", credentials))
                 .isZero();
-        assertThat(routes("sites:", tls, "a.crt, key_file: a.key", "b.crt, key_file: b.key"))
+        assertThat(countRouteWarnings("sites:", tls, "ca_file: ca.crt", "ca_file: both.crt"))
                 .isZero();
-        assertThat(routes("sites:", "sites:", "sites:", tls)).isZero();
+        assertThat(countRouteWarnings("sites:", tls, "a.crt, key_file: a.key", "b.crt, key_file: b.key"))
+                .isZero();
+        assertThat(countRouteWarnings("sites:", "sites:", "sites:", tls)).isZero();
     }
 
     /** The warnings about routes when a part of a topology with an addition changes. */
-    private static long routes(String where, String addition, String from, String to) {
+    private static long countRouteWarnings(String where, String addition, String from, String to) {
         String before = Topologies.STRETCH.replaceFirst("(?m)^" + where, Matcher.quoteReplacement(addition));
         return Diffs.of(before, before.replace(from, to), null).warnings().stream()
                 .filter(w -> w.kind() == Warning.Kind.ROUTES)
@@ -94,19 +96,20 @@ class TopologyComparisonTest {
 
     /** A server closes the routes that its new list no longer has, even to servers that run. */
     @Test
-    void aShorterListOfRoutesIsBestReadAlone() {
+    void theWarningOfAShorterRouteListDependsOnOtherChanges() {
         String fewer = Topologies.STRETCH.replaceFirst(" *- \\{ name: us_3,.*\n", "");
         String also = fewer.replaceFirst("(?m)^defaults:", "defaults:\n  extra: { debug: true }");
 
-        assertThat(memberships(fewer)).containsExactly("A server that reads its new list of routes");
-        assertThat(memberships(also)).containsExactly("Servers read a new list of routes together");
+        assertThat(membershipWarnings(fewer)).containsExactly("A server that reads its new list of routes");
+        assertThat(membershipWarnings(also)).containsExactly("Servers read a new list of routes together");
     }
 
     /** The list is in a variable, since it has the login. In a file, it can be read anew; in the environment, only by a start. */
     @Test
-    void routesWithALoginAreComparedByTheirAddresses() {
-        String login = "extra: { cluster: { authorization: { user: a, password: { env: P } } }, include: a.conf }";
-        String included = Topologies.STRETCH.replaceFirst("(?m)^defaults:", "defaults:\n  " + login);
+    void routesWithCredentialsAreComparedByTheirAddresses() {
+        String credentials =
+                "extra: { cluster: { authorization: { user: a, password: { env: P } } }, include: a.conf }";
+        String included = Topologies.STRETCH.replaceFirst("(?m)^defaults:", "defaults:\n  " + credentials);
 
         for (String before : List.of(included, included.replace(", include: a.conf", ""))) {
             TopologyDiff diff = Diffs.of(before, before.replace("us_3", "us_9").replace("4242", "4292"), null);
@@ -133,7 +136,7 @@ class TopologyComparisonTest {
         assertThat(Diffs.of(after, before, null).faults()).isEmpty();
     }
 
-    private static List<String> memberships(String after) {
+    private static List<String> membershipWarnings(String after) {
         return Diffs.of(Topologies.STRETCH, after, null).warnings().stream()
                 .filter(w -> w.kind() == Warning.Kind.MEMBERSHIP)
                 .map(w -> w.text().substring(0, 42))
@@ -145,9 +148,9 @@ class TopologyComparisonTest {
         String before = Files.readString(Path.of("topologies/leaf.yaml"));
         String after = before.replace("{ name: shop_1,", "{ name: shop_1, tags: [fast],");
 
-        assertThat(Diffs.comparison().leafServers(Topologies.resolve(before), Topologies.resolve(after)))
+        assertThat(Diffs.comparison().changedLeafServers(Topologies.resolve(before), Topologies.resolve(after)))
                 .containsExactly(new ServerName("shop_1"));
-        assertThat(Diffs.comparison().leafServers(Topologies.resolve(before), Topologies.resolve(before)))
+        assertThat(Diffs.comparison().changedLeafServers(Topologies.resolve(before), Topologies.resolve(before)))
                 .isEmpty();
     }
 
@@ -188,7 +191,7 @@ class TopologyComparisonTest {
     }
 
     @Test
-    void aSettingOfAStreamThatNoServerChangesIsAWarning() {
+    void changingAnImmutableStreamSettingIsAWarning() {
         String from = "subjects: [\"foo.>\"]";
 
         assertThat(diff(from, from + ", storage: memory", null).warnings())
@@ -198,23 +201,23 @@ class TopologyComparisonTest {
     }
 
     @Test
-    void anotherReleaseRestartsEveryServer() {
+    void aVersionChangeRestartsEveryServer() {
         assertThat(effects("2.10.27", "2.12.15").values()).containsOnly(ServerChange.Effect.RESTART);
     }
 
     @Test
     void withASnapshotOnlyTheServersThatHoldAStreamCount() {
         String from = "emea_1, ports: { client: 4223, cluster: 4243, monitor: 8223 }, tags: [\"ha:1\"]";
-        ClusterSnapshot seen = seen("us_1", "us_2", "emea_1");
+        ClusterSnapshot snapshot = snapshotWithFooOn("us_1", "us_2", "emea_1");
 
-        assertThat(diff(from, from.replace("ha:1", "ha:2"), seen).streams())
+        assertThat(diff(from, from.replace("ha:1", "ha:2"), snapshot).streams())
                 .singleElement()
                 .satisfies(s -> {
                     assertThat(s.leaving()).containsExactly(new ServerName("emea_1"));
                     assertThat(s.copies()).isEqualTo(1);
                     assertThat(s.bytes()).isEqualTo(5000);
                 });
-        assertThat(diff(from, from.replace("ha:1", "ha:2"), seen("us_1", "us_2", "emea_2"))
+        assertThat(diff(from, from.replace("ha:1", "ha:2"), snapshotWithFooOn("us_1", "us_2", "emea_2"))
                         .streams())
                 .isEmpty();
     }
@@ -228,7 +231,7 @@ class TopologyComparisonTest {
     }
 
     @Test
-    void soDoesAnyOtherSettingFromANewVariable() {
+    void anySettingFromANewVariableNeedsARestart() {
         TopologyDiff diff =
                 diff("  host: 127.0.0.1", "  host: 127.0.0.1\n  extra: { max_payload: { env: MOST } }", null);
 
@@ -241,12 +244,12 @@ class TopologyComparisonTest {
     /** Most streams of a cluster are in no topology, and yet they move when their server leaves. */
     @Test
     void undeclaredStreamsLeaveARenamedServer() {
-        ClusterSnapshot seen = World.healthy()
+        ClusterSnapshot snapshot = World.healthy()
                 .with("a", new World.Stream("emea_1", "us_1", "us_3"))
                 .with("b", new World.Stream("emea_1", "us_1", "us_2"))
                 .look();
 
-        assertThat(diff("name: us_3,", "name: us_9,", seen).streams())
+        assertThat(diff("name: us_3,", "name: us_9,", snapshot).streams())
                 .singleElement()
                 .satisfies(s -> {
                     assertThat(s.name()).isEqualTo("a");
@@ -256,14 +259,14 @@ class TopologyComparisonTest {
     }
 
     @Test
-    void aSnapshotIsComparedByWhatItHas() {
+    void aSnapshotIsComparedByItsServersTagsAndReplicas() {
         ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH);
-        ClusterSnapshot seen =
+        ClusterSnapshot snapshot =
                 AfterLoss.declared(topology, ServerVersion.parse("2.10.27").orElseThrow(), Set.of());
 
-        TopologyDiff same = Diffs.of(seen, Topologies.STRETCH);
+        TopologyDiff same = Diffs.of(snapshot, Topologies.STRETCH);
         TopologyDiff other = Diffs.of(
-                seen,
+                snapshot,
                 Topologies.STRETCH
                         .replace("name: us_3,", "name: us_9,")
                         .replace("tags: [\"ha:1\"] }\n      - { name: us_2", "tags: [\"ha:3\"] }\n      - { name: us_2")
@@ -282,22 +285,22 @@ class TopologyComparisonTest {
 
     /** Its value is a list without an end. */
     @Test
-    void aVariableThatNoServerReadsIsNamedAndTheRestIsCompared() throws ConfException {
+    void anUnparsableVariableIsReportedAndTheOtherSettingsAreCompared() throws ConfException {
         var comparison = new TopologyComparison(
                 new ConfigCompiler(Topologies.templates()),
                 Diffs.RELOADS,
                 RecoveryPreviews::survival,
                 variable -> "[hunter2");
-        ClusterSnapshot seen = World.healthy().look();
+        ClusterSnapshot snapshot = World.healthy().look();
         ServerConf running = ServerConf.of("us_1.conf", ConfReader.plain().read("us_1.conf", "server_name: us_1"));
 
         TopologyDiff ofFile = comparison.of(List.of(running), World.TOPOLOGY);
         TopologyDiff ofSnapshot = comparison.of(
-                seen,
+                snapshot,
                 null,
                 World.TOPOLOGY,
                 World.TOPOLOGY.backbone().version(),
-                RecoveryPreviews.survival(World.TOPOLOGY, seen));
+                RecoveryPreviews.survival(World.TOPOLOGY, snapshot));
 
         assertThat(List.of(ofFile, ofSnapshot)).allSatisfy(diff -> {
             assertThat(diff.servers()).isNotEmpty();
@@ -325,7 +328,7 @@ class TopologyComparisonTest {
         assertThat(comparison.servers(
                         reporting(Topologies.STRETCH),
                         Topologies.resolve(Topologies.STRETCH.replace(last, last + "\n" + one))))
-                .extracting(s -> s.name() + " " + s.effect() + " " + s.reroutes())
+                .extracting(s -> s.name() + " " + s.effect() + " " + s.changesOnlyRoutes())
                 .contains("us_7 NEW false", "us_3 RELOAD true", "emea_1 RELOAD true")
                 .noneMatch(s -> s.contains("RESTART"));
         assertThat(comparison.servers(
@@ -339,8 +342,8 @@ class TopologyComparisonTest {
     private static ClusterSnapshot reporting(String topology) {
         Map<String, String> files = Topologies.compile(topology);
         String accounts = Objects.requireNonNull(files.get("STRETCH/accounts.conf"));
-        ClusterSnapshot seen = World.healthy().look();
-        List<ServerState> servers = seen.servers().stream()
+        ClusterSnapshot snapshot = World.healthy().look();
+        List<ServerState> servers = snapshot.servers().stream()
                 .map(s -> {
                     String text = Objects.requireNonNull(files.get("STRETCH/servers/" + s.name() + ".conf"));
                     String digest =
@@ -361,14 +364,15 @@ class TopologyComparisonTest {
                                     null,
                                     s.now().meta(),
                                     ServerState.Usage.NONE,
-                                    told(text, accounts),
+                                    reportedSettings(text, accounts),
                                     null));
                 })
                 .toList();
-        return new ClusterSnapshot(seen.cluster(), seen.domain(), servers, seen.meta(), seen.streams(), seen.gaps());
+        return new ClusterSnapshot(
+                snapshot.cluster(), snapshot.domain(), servers, snapshot.meta(), snapshot.streams(), snapshot.gaps());
     }
 
-    private static String told(String text, String accounts) {
+    private static String reportedSettings(String text, String accounts) {
         try {
             return new ObjectMapper().writeValueAsString(new ConfReader(n -> accounts, v -> "secret").read("", text));
         } catch (ConfException | JsonProcessingException e) {
@@ -378,19 +382,19 @@ class TopologyComparisonTest {
 
     /** A lab keeps the topology that its servers run; an evacuation changes their tags, and starts arbiters. */
     @Test
-    void anEvacuationIsADifferenceAlsoWhereTheRunningTopologyIsKnown() {
+    void aDrainIsADifferenceEvenIfTheRunningTopologyIsKnown() {
         World world = World.healthy().joined("emea_4");
         world.server("us_1").tags = Stream.concat(world.server("us_1").tags.stream(), Stream.of("!jetstream"))
                 .toList();
-        ClusterSnapshot seen = world.look();
+        ClusterSnapshot snapshot = world.look();
 
         TopologyDiff diff = Diffs.comparison()
                 .of(
-                        seen,
+                        snapshot,
                         World.TOPOLOGY,
                         World.TOPOLOGY,
                         World.TOPOLOGY.backbone().version(),
-                        RecoveryPreviews.survival(World.TOPOLOGY, seen));
+                        RecoveryPreviews.survival(World.TOPOLOGY, snapshot));
 
         assertThat(diff.servers())
                 .filteredOn(s -> s.effect() != ServerChange.Effect.NONE)
@@ -400,15 +404,20 @@ class TopologyComparisonTest {
 
     /** A topology is read for the release that a lab runs, so its file can declare another one. */
     @Test
-    void anotherReleaseIsADifferenceAlsoWhereTheRunningTopologyIsKnown() {
+    void anotherVersionIsADifferenceEvenIfTheRunningTopologyIsKnown() {
         World world = World.healthy();
         ServerVersion declared =
                 Objects.requireNonNull(World.TOPOLOGY.backbone().version());
         world.server("us_1").version = "2.15.3";
-        ClusterSnapshot seen = world.look();
+        ClusterSnapshot snapshot = world.look();
 
         TopologyDiff diff = Diffs.comparison()
-                .of(seen, World.TOPOLOGY, World.TOPOLOGY, declared, RecoveryPreviews.survival(World.TOPOLOGY, seen));
+                .of(
+                        snapshot,
+                        World.TOPOLOGY,
+                        World.TOPOLOGY,
+                        declared,
+                        RecoveryPreviews.survival(World.TOPOLOGY, snapshot));
 
         assertThat(diff.servers())
                 .filteredOn(s -> s.effect() != ServerChange.Effect.NONE)
@@ -435,7 +444,7 @@ class TopologyComparisonTest {
                                                 all.getOrDefault("ALL/accounts.conf", "")),
                                         SettingChanges.read(text, accounts))
                                 .stream()
-                                .filter(c -> unmeasured(c))
+                                .filter(c -> isUnmeasured(c))
                                 .forEach(c ->
                                         unknown.add(c.kind() + " " + c.how().word()));
                     }
@@ -446,7 +455,7 @@ class TopologyComparisonTest {
         assertThat(unknown).containsExactlyInAnyOrderElementsOf(known);
     }
 
-    private static boolean unmeasured(SettingChange change) {
+    private static boolean isUnmeasured(SettingChange change) {
         return Diffs.RELOADS
                 .verdict(change.kind(), change.how().word(), null)
                 .basis()
@@ -458,13 +467,13 @@ class TopologyComparisonTest {
                 .collect(Collectors.toMap(s -> s.name().text(), ServerChange::effect));
     }
 
-    private static TopologyDiff diff(String from, String to, @Nullable ClusterSnapshot seen) {
+    private static TopologyDiff diff(String from, String to, @Nullable ClusterSnapshot snapshot) {
         assertThat(Topologies.STRETCH).contains(from);
-        return Diffs.of(Topologies.STRETCH, Topologies.STRETCH.replace(from, to), seen);
+        return Diffs.of(Topologies.STRETCH, Topologies.STRETCH.replace(from, to), snapshot);
     }
 
     /** The stream {@code foo} of 5,000 bytes on these servers. */
-    private static ClusterSnapshot seen(String... servers) {
+    private static ClusterSnapshot snapshotWithFooOn(String... servers) {
         List<ServerName> names = Stream.of(servers).map(ServerName::new).toList();
         List<Member> members = names.stream()
                 .map(n -> new Member(n, n.peerId(), new Member.Now(true, false, 0, Duration.ZERO)))

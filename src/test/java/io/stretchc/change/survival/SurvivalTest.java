@@ -35,12 +35,12 @@ class SurvivalTest {
         "5, 3, false, SURVIVES",
         "5, 2, false, NO_QUORUM"
     })
-    void theFateDependsOnTheMajority(int size, int left, boolean direct, GroupFate fate) {
-        assertThat(GroupFate.of(size, left, direct)).isEqualTo(fate);
+    void theOutcomeOfAGroupDependsOnItsQuorum(int size, int left, boolean direct, GroupFate outcome) {
+        assertThat(GroupFate.of(size, left, direct)).isEqualTo(outcome);
     }
 
     @Test
-    void aDeclaredStreamHasTheWorstPlacesThatItsTagsAllow() {
+    void aDeclaredStreamIsJudgedByItsWorstPossiblePlacement() {
         Group stream = new Group(
                 Group.Kind.STREAM, "APP", "s", 3, List.of(names("a1"), names("a2"), names("b1"), names("b2")), false);
 
@@ -60,21 +60,23 @@ class SurvivalTest {
     }
 
     @Test
-    void theUniqueTagOfTheTopologyMakesThePlaces() {
+    void theUniqueTagOfTheTopologyDefinesThePlacementSlots() {
         ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH);
 
-        assertThat(new Places(topology.backbone()).of(List.of("ha:1")))
+        assertThat(new PlacementSlots(topology.backbone()).of(List.of("ha:1")))
                 .containsExactlyInAnyOrder(names("us_1"), names("us_2"), names("emea_1"));
-        assertThat(new Places(topology.backbone()).of(List.of("unique:us_1"))).containsExactly(names("us_1"));
-        assertThat(new Places(topology.backbone()).of(List.of("nowhere"))).isEmpty();
+        assertThat(new PlacementSlots(topology.backbone()).of(List.of("unique:us_1")))
+                .containsExactly(names("us_1"));
+        assertThat(new PlacementSlots(topology.backbone()).of(List.of("nowhere")))
+                .isEmpty();
     }
 
     @Test
-    void aGroupIsStoppedByTheFewestSites() {
+    void theBreakingPointOfAGroupIsTheSmallestSetOfSitesThatStopsIt() {
         ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH);
         List<Group> groups = Groups.declared(topology);
 
-        List<Survival.Breaking> breaking = new Survival(groups).breaking(LossCase.ofSites(topology));
+        List<Survival.Breaking> breaking = new Survival(groups).breakingPoints(LossCase.ofSites(topology));
         Survival.Breaking meta = breaking.get(0);
         Survival.Breaking foo = breaking.get(1);
 
@@ -86,12 +88,12 @@ class SurvivalTest {
 
     @Test
     void sitesThatAreHarmlessAloneAreTriedTogether() {
-        var group = Group.placed(Group.Kind.STREAM, "APP", "s", names("a", "b", "c"), false);
+        var group = Group.onServers(Group.Kind.STREAM, "APP", "s", names("a", "b", "c"), false);
         List<LossCase> sites = Stream.of("a", "b", "c")
                 .map(n -> new LossCase(site(n), Set.of(), names(n)))
                 .toList();
 
-        assertThat(new Survival(List.of(group)).breaking(sites).get(0).losses())
+        assertThat(new Survival(List.of(group)).breakingPoints(sites).get(0).losses())
                 .extracting(l -> l.servers().toString())
                 .containsExactly("[a, b]", "[a, c]", "[b, c]");
     }
@@ -99,7 +101,7 @@ class SurvivalTest {
     /** The count goes from set to set by small steps; here each set is judged by itself. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void theCountOfAnyServersIsThatOfEachSetByItself(long seed) {
+    void failureCountsAgreeWithAnalysingEachCombination(long seed) {
         var random = new Random(seed);
         List<ServerName> servers = IntStream.range(0, 4 + random.nextInt(5))
                 .mapToObj(i -> new ServerName("s" + i))
@@ -107,27 +109,29 @@ class SurvivalTest {
         List<Group> groups = groups(random, servers);
         var survival = new Survival(groups);
         for (int count = 0; count <= servers.size(); count++) {
-            List<Survival.Effect> each = Sets.of(servers.size(), count)
-                    .map(set -> survival.of(
+            List<Survival.Effect> each = Combinations.of(servers.size(), count)
+                    .map(set -> survival.effectOf(
                             LossCase.of(IntStream.of(set).mapToObj(servers::get).toList())))
                     .toList();
             Failures all = survival.failures(servers, count);
 
-            assertThat(all.sets()).isEqualTo(each.size()).isEqualTo(Sets.count(servers.size(), count));
+            assertThat(all.sets()).isEqualTo(each.size()).isEqualTo(Combinations.count(servers.size(), count));
             assertThat(all.metaStops()).isEqualTo(count(each, e -> e.meta() != GroupFate.SURVIVES));
             assertThat(all.streamsStop())
                     .isEqualTo(count(each, e -> e.harmed().stream().anyMatch(g -> g.kind() == Group.Kind.STREAM)));
             assertThat(all.streamsLost()).isEqualTo(count(each, e -> e.count(Group.Kind.STREAM, GroupFate.LOST) > 0));
-            Harm most =
-                    each.stream().map(SurvivalTest::harm).max(Harm::compareTo).orElseThrow();
+            LossSeverity most = each.stream()
+                    .map(SurvivalTest::severityOf)
+                    .max(LossSeverity::compareTo)
+                    .orElseThrow();
             LossCase worst = all.worst();
-            assertThat(harm(survival.of(worst == null ? LossCase.of(List.of()) : worst)))
+            assertThat(severityOf(survival.effectOf(worst == null ? LossCase.of(List.of()) : worst)))
                     .isEqualTo(most);
         }
     }
 
-    private static Harm harm(Survival.Effect effect) {
-        return new Harm(
+    private static LossSeverity severityOf(Survival.Effect effect) {
+        return new LossSeverity(
                 effect.count(Group.Kind.STREAM, GroupFate.LOST),
                 effect.meta(),
                 effect.count(Group.Kind.STREAM, GroupFate.NO_QUORUM)
@@ -139,22 +143,24 @@ class SurvivalTest {
     /** Streams of one kind are planned once: that must give the same number of steps, or the same refusal. */
     @ParameterizedTest
     @ValueSource(strings = {"2.9.25", "2.10.27", "2.12.8", "2.12.15", "2.14.10", "2.15.3"})
-    void aRecoveryHasTheStepsOfTheWholePlan(String version) {
+    void aForecastFromRepresentativeStreamsCountsTheStepsOfTheFullPlan(String version) {
         var random = new Random(version.hashCode());
         var planned = new TreeSet<Boolean>();
         for (int run = 0; run < 20; run++) {
             ResolvedTopology topology = Topologies.resolve(manyStreams(version, random));
             var recovery = new ForeseenRecovery(topology, new Plan.Source("t.yaml", ""), null);
             for (LossCase loss : LossCase.ofSites(topology)) {
-                SurvivalTable.Recovery told = recovery.of(loss);
-                PlanResult whole = recovery.plan(loss).orElseThrow();
+                SurvivalTable.Recovery forecast = recovery.of(loss);
+                PlanResult fullResult = recovery.plan(loss).orElseThrow();
 
-                if (whole instanceof PlanResult.Planned p) {
-                    assertThat(told.steps()).isEqualTo(p.plan().steps().size());
-                } else if (whole instanceof PlanResult.Refused r) {
-                    assertThat(told.text()).endsWith(r.reasons().get(0).sentence());
+                if (fullResult instanceof PlanResult.Planned plannedResult) {
+                    assertThat(forecast.steps())
+                            .isEqualTo(plannedResult.plan().steps().size());
+                } else if (fullResult instanceof PlanResult.Refused refused) {
+                    assertThat(forecast.text())
+                            .endsWith(refused.reasons().get(0).sentence());
                 }
-                planned.add(whole instanceof PlanResult.Planned);
+                planned.add(fullResult instanceof PlanResult.Planned);
             }
         }
         assertThat(planned).containsExactly(false, true);
@@ -194,7 +200,7 @@ class SurvivalTest {
 
     private static List<Group> groups(Random random, List<ServerName> servers) {
         var groups = new ArrayList<Group>();
-        groups.add(Group.placed(Group.Kind.META, "", "", servers, false));
+        groups.add(Group.onServers(Group.Kind.META, "", "", servers, false));
         for (int i = 0; i < 12; i++) {
             var left = new ArrayList<>(servers);
             java.util.Collections.shuffle(left, random);
@@ -208,7 +214,7 @@ class SurvivalTest {
             boolean placed = random.nextBoolean();
             groups.add(
                     placed
-                            ? Group.placed(
+                            ? Group.onServers(
                                     random.nextBoolean() ? Group.Kind.STREAM : Group.Kind.CONSUMER,
                                     "APP",
                                     "g" + i,
@@ -220,14 +226,14 @@ class SurvivalTest {
     }
 
     @Test
-    void setsAreAllDifferent() {
-        assertThat(Sets.of(6, 3).map(s -> IntStream.of(s).boxed().collect(Collectors.toSet())))
+    void combinationsAreDistinctAndCountedWithoutOverflow() {
+        assertThat(Combinations.of(6, 3).map(s -> IntStream.of(s).boxed().collect(Collectors.toSet())))
                 .hasSize(20)
                 .doesNotHaveDuplicates();
-        assertThat(Sets.of(3, 0)).hasSize(1);
-        assertThat(Sets.of(2, 3)).isEmpty();
-        assertThat(Sets.count(50, 3)).isEqualTo(19_600);
-        assertThat(Sets.count(1000, 500)).isEqualTo(Long.MAX_VALUE);
+        assertThat(Combinations.of(3, 0)).hasSize(1);
+        assertThat(Combinations.of(2, 3)).isEmpty();
+        assertThat(Combinations.count(50, 3)).isEqualTo(19_600);
+        assertThat(Combinations.count(1000, 500)).isEqualTo(Long.MAX_VALUE);
         assertThat(Failures.feasible(1000, 3)).isFalse();
     }
 

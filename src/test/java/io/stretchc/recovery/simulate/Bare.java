@@ -32,24 +32,27 @@ public final class Bare {
      * broken when members are removed by their ids.
      */
     static Proof prove(World start, List<Action> plan, List<LossEntry> losses, Scenario scenario) {
-        Proof proof = proof(start, plan, losses, scenario);
-        List<Action> byId = plan.stream().map(Bare::byId).toList();
-        assertThat(laws(proof(start, byId, losses, scenario))).as("%s", byId).isEqualTo(laws(proof));
+        Proof proof = proveWithoutEffectRule(start, plan, losses, scenario);
+        List<Action> byId = plan.stream().map(Bare::removingById).toList();
+        assertThat(violatedRules(proveWithoutEffectRule(start, byId, losses, scenario)))
+                .as("%s", byId)
+                .isEqualTo(violatedRules(proof));
         return proof;
     }
 
-    private static Action byId(Action action) {
+    private static Action removingById(Action action) {
         return action instanceof RemovePeer remove
                 ? new RemovePeerId(remove.server().peerId())
                 : action;
     }
 
     /** The steps and the laws that they break. */
-    private static List<String> laws(Proof proof) {
+    private static List<String> violatedRules(Proof proof) {
         return proof.violations().stream().map(v -> v.step() + " " + v.law()).toList();
     }
 
-    private static Proof proof(World start, List<Action> plan, List<LossEntry> losses, Scenario scenario) {
+    private static Proof proveWithoutEffectRule(
+            World start, List<Action> plan, List<LossEntry> losses, Scenario scenario) {
         Proof proof = Simulator.prove(start, steps(plan), losses, scenario);
         return new Proof(
                 proof.violations().stream()

@@ -44,10 +44,11 @@ class MeasuredElectionsTest {
         "2.15.0,  no,  no,  3, yes",
         "2.15.3,  no,  no,  3, yes"
     })
-    void threeOfSixElectAsMeasured(String version, String arbiter, String arbiters, int standIns, String rescue) {
+    void simulatorAndPlannerAgreeWithMeasuredElectionsOfThreeOfSixPeers(
+            String version, String arbiter, String arbiters, int standIns, String rescue) {
         ServerVersion v = ServerVersion.parse(version).orElseThrow();
-        assertThat(prover(v)).isEqualTo(expected(arbiter, arbiters, standIns, rescue));
-        assertThat(planner(v)).isEqualTo(expected(arbiter, arbiters, standIns, rescue));
+        assertThat(simulatorResults(v)).isEqualTo(expected(arbiter, arbiters, standIns, rescue));
+        assertThat(plannerResults(v)).isEqualTo(expected(arbiter, arbiters, standIns, rescue));
     }
 
     private static Map<String, Object> expected(String arbiter, String arbiters, int standIns, String rescue) {
@@ -63,20 +64,20 @@ class MeasuredElectionsTest {
         return table;
     }
 
-    private static Map<String, Object> prover(ServerVersion version) {
+    private static Map<String, Object> simulatorResults(ServerVersion version) {
         Generation generation = Generation.of(version);
         int standIns = 0;
-        while (!new ElectionModel(generation, MEMBERS, MEMBERS, 0, ALIVE, standIns, 0).elects()) {
+        while (!new ElectionModel(generation, MEMBERS, MEMBERS, 0, ALIVE, standIns, 0).canElectLeader()) {
             standIns++;
         }
         return table(
-                new ElectionModel(generation, MEMBERS, MEMBERS, 0, ALIVE, 0, 1).elects(),
-                new ElectionModel(generation, MEMBERS, MEMBERS, 0, ALIVE, 0, 3).elects(),
+                new ElectionModel(generation, MEMBERS, MEMBERS, 0, ALIVE, 0, 1).canElectLeader(),
+                new ElectionModel(generation, MEMBERS, MEMBERS, 0, ALIVE, 0, 3).canElectLeader(),
                 standIns,
                 generation == Generation.RESCUE);
     }
 
-    private static Map<String, Object> planner(ServerVersion version) {
+    private static Map<String, Object> plannerResults(ServerVersion version) {
         return table(
                 Technique.ARBITER.worksOn(version) && Technique.ARBITER.serversNeeded(version, MEMBERS, ALIVE) == 1,
                 Technique.NEW_SERVERS.worksOn(version)

@@ -23,9 +23,10 @@ class SimulatorTest {
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
     void theWalkthroughsRecoveryIsProvedOnEveryVersion(String version) {
         World world = Worlds.walkthrough(version).lose("us").world();
-        List<Action> plan = Canonical.recover(world, US).orElseThrow();
+        List<Action> plan = ReferencePlans.recover(world, US).orElseThrow();
 
-        assertThat(Bare.prove(world, plan, Canonical.losses(world), RECOVER).violations())
+        assertThat(Bare.prove(world, plan, ReferencePlans.losses(world), RECOVER)
+                        .violations())
                 .as("%s", plan)
                 .isEmpty();
     }
@@ -34,7 +35,7 @@ class SimulatorTest {
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0", "2.15.1"})
     void theWalkthroughsBridgeIsProved(String version) {
         World world = Worlds.walkthrough(version).lose("us").world();
-        List<Action> plan = Canonical.bridge(world, US).orElseThrow();
+        List<Action> plan = ReferencePlans.bridge(world, US).orElseThrow();
 
         assertThat(Bare.prove(world, plan, List.of(), new Scenario.Bridge(US)).violations())
                 .as("%s", plan)
@@ -43,14 +44,14 @@ class SimulatorTest {
 
     /** Two neighbours swapped, or a step left out: either it does not matter, or it is found. */
     @Test
-    void changedPlansAreFoundOrHarmless(TestReporter reporter) {
+    void mutatedPlansAreCaughtByTheExpectedRules(TestReporter reporter) {
         int clean = 0;
         var caught = new EnumMap<SafetyRule, Integer>(SafetyRule.class);
         for (String version : List.of("2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.14.0", "2.15.1")) {
             World world = Worlds.walkthrough(version).lose("us").world();
-            List<Action> plan = Canonical.recover(world, US).orElseThrow();
-            List<LossEntry> losses = Canonical.losses(world);
-            for (List<Action> other : changed(plan)) {
+            List<Action> plan = ReferencePlans.recover(world, US).orElseThrow();
+            List<LossEntry> losses = ReferencePlans.losses(world);
+            for (List<Action> other : mutationsOf(plan)) {
                 Proof proof = Bare.prove(world, other, losses, RECOVER);
                 if (proof.holds()) {
                     clean++;
@@ -69,7 +70,7 @@ class SimulatorTest {
                         SafetyRule.END);
     }
 
-    private static List<List<Action>> changed(List<Action> plan) {
+    private static List<List<Action>> mutationsOf(List<Action> plan) {
         var all = new ArrayList<List<Action>>();
         for (int i = 0; i < plan.size(); i++) {
             var shorter = new ArrayList<>(plan);
@@ -86,34 +87,34 @@ class SimulatorTest {
     }
 
     @Test
-    void tenThousandStreamsAreProvedByTheirShapes() {
+    void tenThousandStreamsAreProvedByOneStreamPerEquivalenceClass() {
         Worlds worlds = Worlds.on("2.10.27").site("emea", 3).site("us", 3);
         for (int i = 0; i < 10_000; i++) {
             worlds.stream("s" + i, "ha:1", "emea_" + (1 + i % 3) + " us_1 us_2");
         }
         World world = worlds.lose("us").world();
-        List<Action> plan = Canonical.recover(world, US).orElseThrow();
+        List<Action> plan = ReferencePlans.recover(world, US).orElseThrow();
 
-        Proof proof = Bare.prove(world, plan, Canonical.losses(world), RECOVER);
+        Proof proof = Bare.prove(world, plan, ReferencePlans.losses(world), RECOVER);
 
         assertThat(proof.violations()).isEmpty();
         assertThat(proof.prefixes()).isGreaterThan(20_000);
-        assertThat(StreamEquivalenceClasses.of(world, Bare.steps(plan), List.of()))
+        assertThat(StreamBatch.partition(world, Bare.steps(plan), List.of()))
                 .singleElement()
                 .satisfies(s -> assertThat(s.start().streams()).hasSize(3));
     }
 
     /** Together, every step would be carried out on every stream. */
     @Test
-    void streamsThatAllDifferAreProvedAFewAtATime() {
+    void streamsThatAllDifferAreProvedInBatches() {
         Worlds worlds = Worlds.on("2.10.27").site("emea", 3).site("us", 3);
         for (int i = 0; i < 40; i++) {
             worlds.stream("s" + i, "ha:" + i, "emea_1 us_1 us_2");
         }
         World world = worlds.lose("us").world();
-        List<Step> plan = Bare.steps(Canonical.recover(world, US).orElseThrow());
+        List<Step> plan = Bare.steps(ReferencePlans.recover(world, US).orElseThrow());
 
-        List<StreamEquivalenceClasses> parts = StreamEquivalenceClasses.of(world, plan, Canonical.losses(world));
+        List<StreamBatch> parts = StreamBatch.partition(world, plan, ReferencePlans.losses(world));
 
         assertThat(parts)
                 .hasSize(4)

@@ -26,7 +26,7 @@ class WorldReaderTest {
     private static final SiteName EMEA = new SiteName("emea");
 
     @Test
-    void aLostSiteIsCutOffAndItsCopiesAreUnseen() {
+    void aLostSiteIsUnreachableAndItsReplicasAreUnknown() {
         World world = lost();
 
         assertThat(world.cuts()).containsExactly(US);
@@ -39,7 +39,7 @@ class WorldReaderTest {
     }
 
     @Test
-    void aHealthyClusterHasItsLeaderAndNoCuts() {
+    void aHealthyClusterHasItsLeaderAndNoUnreachableSite() {
         World world =
                 World.of(io.stretchc.cluster.status.World.healthy().look(), io.stretchc.cluster.status.World.TOPOLOGY);
 
@@ -69,7 +69,7 @@ class WorldReaderTest {
                 new RemovePeer(arbiter),
                 new StopServer(arbiter, Role.ARBITER));
 
-        assertThat(Bare.prove(world, plan, Canonical.losses(world), new Scenario.Recover(US))
+        assertThat(Bare.prove(world, plan, ReferencePlans.losses(world), new Scenario.Recover(US))
                         .violations())
                 .isEmpty();
     }

@@ -51,22 +51,22 @@ public final class Worlds {
     }
 
     /** The same world, with a cut-off site dead or alive elsewhere. */
-    static World cut(World w, SiteName site, boolean alive) {
-        var cuts = new TreeSet<>(w.cuts());
+    static World cut(World world, SiteName site, boolean alive) {
+        var cuts = new TreeSet<>(world.cuts());
         cuts.add(site);
-        var nodes = new TreeMap<>(w.nodes());
+        var nodes = new TreeMap<>(world.nodes());
         Node.State state = alive ? Node.State.UP : Node.State.DOWN;
-        w.of(site).forEach(name -> nodes.computeIfPresent(name, (k, n) -> n.in(state)));
+        world.of(site).forEach(name -> nodes.computeIfPresent(name, (k, n) -> n.withState(state)));
         return new World(
-                w.declared(),
+                world.declared(),
                 nodes,
-                w.reserves(),
-                w.meta(),
-                w.streams(),
+                world.reserves(),
+                world.meta(),
+                world.streams(),
                 cuts,
-                w.attested(),
-                w.removed(),
-                w.forgetful());
+                world.attested(),
+                world.removed(),
+                world.forgetful());
     }
 
     static Worlds on(String version) {
@@ -108,7 +108,7 @@ public final class Worlds {
     Worlds stream(String name, String tags, String servers) {
         var copies = new TreeMap<ServerName, Copy>();
         List<ServerName> members = names(servers);
-        members.forEach(s -> copies.put(s, new Copy(5)));
+        members.forEach(stream -> copies.put(stream, new Copy(5)));
         var id = new StreamId(ACCOUNT, name);
         streams.put(id, new StreamGroup(id, members.size(), List.of(tags), copies, members.get(0), false, Change.NONE));
         return this;
@@ -125,7 +125,7 @@ public final class Worlds {
     }
 
     Worlds kill(String server) {
-        nodes.computeIfPresent(new ServerName(server), (k, n) -> n.in(Node.State.DOWN));
+        nodes.computeIfPresent(new ServerName(server), (k, n) -> n.withState(Node.State.DOWN));
         return this;
     }
 
@@ -135,17 +135,17 @@ public final class Worlds {
         World world =
                 world("unique:", nodes, reserves, meta, streams, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
         if (leader == null) {
-            world = world.elected();
+            world = world.afterElection();
         }
         for (SiteName site : cuts) {
             world = cut(world, site, false);
         }
         var seen = new TreeMap<StreamId, StreamGroup>();
-        for (StreamGroup s : world.streams().values()) {
-            var copies = new TreeMap<>(s.copies());
+        for (StreamGroup stream : world.streams().values()) {
+            var copies = new TreeMap<>(stream.copies());
             var here = world.here();
             copies.replaceAll((k, c) -> here.contains(k) ? c : Copy.UNSEEN);
-            seen.put(s.id(), s.with(copies, s.leader(), s.change()));
+            seen.put(stream.id(), stream.withPeers(copies, stream.leader(), stream.change()));
         }
         return world.with(seen).settled();
     }

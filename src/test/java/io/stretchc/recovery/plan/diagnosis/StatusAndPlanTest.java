@@ -28,10 +28,10 @@ final class StatusAndPlanTest {
     private Path home = Path.of("");
 
     @Test
-    void agreeInOddStates() throws IOException {
+    void statusNamesExactlyThePlansThatPlanMakesForOddSnapshots() throws IOException {
         String topology =
                 Files.writeString(home.resolve("t.yaml"), LostSite.TEXT).toString();
-        String due = "stretchc plan " + topology + " -o plan.yaml";
+        String defaultCommand = "stretchc plan " + topology + " -o plan.yaml";
         int plans = 0;
         for (long seed = 1; seed <= 60; seed++) {
             ClusterSnapshot odd = OddSnapshotsTest.odd(seed);
@@ -47,10 +47,12 @@ final class StatusAndPlanTest {
                     .orElseThrow()
                     .commands();
 
-            assertThat(made(snapshot, due)).as("seed %d, %s", seed, named).isEqualTo(named.contains(due));
+            assertThat(makesPlan(snapshot, defaultCommand))
+                    .as("seed %d, %s", seed, named)
+                    .isEqualTo(named.contains(defaultCommand));
             for (String command : named) {
                 if (command.startsWith("stretchc plan ")) {
-                    assertThat(made(snapshot, command))
+                    assertThat(makesPlan(snapshot, command))
                             .as("seed %d, %s", seed, command)
                             .isTrue();
                     plans++;
@@ -61,7 +63,7 @@ final class StatusAndPlanTest {
     }
 
     /** Runs a command line that names a plan, and returns whether it makes one with steps. */
-    private boolean made(Path snapshot, String command) throws IOException {
+    private boolean makesPlan(Path snapshot, String command) throws IOException {
         Path plan = home.resolve("plan.yaml");
         Files.deleteIfExists(plan);
         run(

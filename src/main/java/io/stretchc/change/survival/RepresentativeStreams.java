@@ -1,0 +1,54 @@
+package io.stretchc.change.survival;
+
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Declared streams that differ only in what no recovery depends on, such as their subjects. A plan for one of them has
+ * the steps of all.
+ *
+ * @param topology the topology with the first stream of each kind
+ * @param counts for each of these streams, the number of streams of its kind
+ */
+record RepresentativeStreams(ResolvedTopology topology, Map<StreamId, Integer> counts) {
+    static RepresentativeStreams of(ResolvedTopology topology) {
+        List<StreamSpec> streams = topology.source().streams();
+        Set<String> originNames = new HashSet<>();
+        streams.forEach(stream -> stream.config().origins().forEach(o -> originNames.add(o.name())));
+        Map<Object, StreamSpec> representatives = new LinkedHashMap<>();
+        Map<StreamId, Integer> counts = new HashMap<>();
+        for (StreamSpec stream : streams) {
+            StreamSpec.Config config = stream.config();
+            boolean isUnique = !config.origins().isEmpty()
+                    || originNames.contains(stream.name().text())
+                    || config.maxBytes() != null; // it has to find room beside all others
+            Object key = isUnique
+                    ? StreamId.of(stream)
+                    : Arrays.asList(
+                            stream.account(),
+                            stream.replicas(),
+                            stream.placement(),
+                            config.storage(),
+                            config.retention());
+            counts.merge(StreamId.of(representatives.computeIfAbsent(key, k -> stream)), 1, Integer::sum);
+        }
+        return new RepresentativeStreams(topology.withStreams(representatives.values()), counts);
+    }
+
+    /** The number of steps for all streams, from a plan for {@link #topology}. */
+    int countSteps(Plan plan) {
+        return plan.steps().stream()
+                .map(stream -> stream.action().stream())
+                .mapToInt(stream -> stream == null ? 1 : counts.getOrDefault(stream, 1))
+                .sum();
+    }
+}

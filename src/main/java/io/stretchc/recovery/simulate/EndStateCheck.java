@@ -1,0 +1,227 @@
+package io.stretchc.recovery.simulate;
+
+import static io.stretchc.recovery.steps.Trait.EXCLUDES_RETURN;
+import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
+
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.simulate.ExpectedEndState.ServerGoal;
+import io.stretchc.recovery.steps.Action;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the laws about the state that a plan leaves behind: it is the target. */
+final class EndStateCheck extends SafetyCheck {
+    private final ExpectedEndState expected = trace.expected();
+    private final World end = trace.end();
+    private final SortedSet<ServerName> reachable = end.here();
+
+    EndStateCheck(SimulationTrace trace) {
+        super(trace);
+    }
+
+    @Override
+    void check() {
+        if (expected.isTemporaryLoss()) {
+            checkFailoverIsReversible();
+        }
+        step = trace.completedSteps();
+        if (trace.failure() != null) {
+            return;
+        }
+        if (end.meta().leader() == null && end.meta().size() > 0) {
+            reportEndState("the meta group has no leader");
+        }
+        expected.servers().forEach(this::checkServer);
+        checkMetaPeers();
+        checkDrainedServersCanStop();
+        if (expected.isTemporaryLoss()) {
+            checkWritableStreamsStayWritable();
+        } else {
+            if (!end.meta().rescue().isEmpty()) {
+                reportEndState("the quorum of " + end.meta().rescue().keySet() + " is still lowered");
+            }
+            end.streams().values().forEach(this::checkStream);
+        }
+    }
+
+    private void checkFailoverIsReversible() {
+        for (step = 0; step < trace.completedSteps(); step++) {
+            Action action = action();
+            if (action.is(EXCLUDES_RETURN)) {
+                report(
+                        SafetyRule.BRIDGE,
+                        action.phrase() + " cannot be undone when site " + trace.lostSite() + " returns with its data");
+            }
+        }
+    }
+
+    /** The quorum decides whether a stream accepts writes: a leader that lost its followers still claims to lead for a while (2.10.27, 2.15.1). */
+    private void checkWritableStreamsStayWritable() {
+        for (StreamGroup stream : trace.start().streams().values()) {
+            StreamGroup streamAtEnd = end.streams().get(stream.id());
+            boolean wasWritable = stream.elects(trace.start().here());
+            if (wasWritable && (streamAtEnd == null || streamAtEnd.leader() == null)) {
+                reportEndState(stream.id() + " accepted writes at the beginning, but does not at the end");
+            }
+        }
+    }
+
+    private void checkServer(ServerName server, ServerGoal goal) {
+        Node node = end.nodes().get(server);
+        if (node == null || node.role().votesOnly()) {
+            return;
+        }
+        boolean isPeer = end.meta().peers().contains(server);
+        if (goal != ServerGoal.GONE && !isPeer) {
+            reportEndState(
+                    trace.start().meta().peers().contains(server)
+                            ? server + " was a member of the meta group, but is no longer"
+                            : server + " is not a running member of the meta group");
+        } else if (goal == ServerGoal.RUNS
+                && reachable.contains(server)
+                && end.removed().contains(server)) {
+            reportEndState(server + " is not a running member of the meta group");
+        } else if (goal == ServerGoal.GONE && reachable.contains(server)) {
+            reportEndState(server + (isPeer ? " is still a member of the meta group" : " still runs"));
+        }
+    }
+
+    /** Whoever is a member in the end runs, and reserves have left; the last server may keep an arbiter beside it. */
+    private void checkMetaPeers() {
+        boolean isLastServer =
+                reachable.stream().filter(s -> roleOf(s) != Role.ARBITER).count() <= 1;
+        for (ServerName peer : end.meta().peers()) {
+            Role role = roleOf(peer);
+            if (!reachable.contains(peer) && expected.servers().get(peer) != ServerGoal.STAYS) {
+                reportEndState(peer + " is still a member of the meta group, but does not run");
+            }
+            if (role != null
+                    && role.votesOnly()
+                    && !expected.allowedStandbys().contains(role)
+                    && !(role == Role.ARBITER && isLastServer)) {
+                reportEndState(role.title() + " " + peer + " is still a member of the meta group");
+            }
+        }
+        for (Node node : end.nodes().values()) {
+            if (node.state() == Node.State.DISABLED && (expected.isLeaving(node.name()) || !wasDisabled(node))) {
+                reportEndState(node.name() + " was removed but still runs, with its JetStream disabled");
+            }
+        }
+    }
+
+    /** A server that was removed before the plan began is not always its purpose. */
+    private boolean wasDisabled(Node node) {
+        Node before = trace.start().nodes().get(node.name());
+        return before != null && before.state() == Node.State.DISABLED;
+    }
+
+    private @Nullable Role roleOf(ServerName name) {
+        Node node = end.nodes().get(name);
+        return node == null ? null : node.role();
+    }
+
+    /** All of these servers can be stopped at once. */
+    private void checkDrainedServersCanStop() {
+        List<ServerName> drained = expected.drainedServers();
+        if (drained.isEmpty()) {
+            return;
+        }
+        var others = new TreeSet<>(reachable);
+        drained.forEach(others::remove);
+        if (!end.elects(others)) {
+            reportEndState("the meta group has no quorum without " + drained);
+        }
+        if (drained.contains(end.meta().leader())) {
+            reportEndState(end.meta().leader() + " leads the meta group");
+        }
+        for (StreamGroup stream : end.streams().values()) {
+            boolean hasQuorum = stream.elects(reachable);
+            if (drained.contains(stream.leader()) || (hasQuorum && !stream.elects(others))) {
+                reportEndState(stream.id() + " still needs one of " + drained);
+            }
+        }
+    }
+
+    /**
+     * When fewer servers are left than a stream has replicas, or one of its members is away elsewhere, the stream must at least accept writes. A stream that the loss report calls gone may be left alone: without its configuration it cannot be created anew.
+     */
+    private void checkStream(StreamGroup stream) {
+        LossEntry entry = trace.losses().get(stream.id());
+        boolean hasNoReplica = entry != null && entry.fate().gone();
+        boolean isChangedByPlan =
+                trace.actions().stream().anyMatch(a -> stream.id().equals(a.stream()) && !a.is(MOVES_LEADER));
+        if (hasNoReplica && trace.actions().stream().noneMatch(a -> stream.id().equals(a.stream()))) {
+            return;
+        }
+        if (expected.fullyReplicated() == ExpectedEndState.FullyReplicated.CHANGED && !isChangedByPlan) {
+            return; // another law says that it must not get worse
+        }
+        if (stream.leader() == null) {
+            reportEndState(stream.id() + " does not accept writes");
+            return;
+        }
+        ExpectedEndState.StreamGoal goal = expected.streams().get(stream.id());
+        if (goal != null && (stream.replicas() != goal.replicas() || !Tag.same(stream.tags(), goal.tags()))) {
+            reportEndState(stream.id() + " should have " + goal.replicas() + " replicas with the tags " + goal.tags()
+                    + ", but has " + stream.replicas() + " with " + stream.tags());
+        }
+        boolean hasPeerThatMayStayDown = stream.copies().keySet().stream()
+                .anyMatch(s -> !reachable.contains(s) && expected.servers().get(s) == ServerGoal.STAYS);
+        long availableServers = reachable.stream()
+                .filter(s -> end.meta().peers().contains(s) && roleOf(s) != Role.ARBITER)
+                .count();
+        if (hasPeerThatMayStayDown
+                || availableServers < stream.replicas()
+                || hasUnsatisfiablePlacement(stream)
+                || (!isChangedByPlan && catchesUpByItself(stream))) {
+            return;
+        }
+        boolean areAllCurrent = reachable.containsAll(stream.copies().keySet())
+                && stream.copies().values().stream().distinct().count() == 1
+                && stream.copies().values().stream().noneMatch(c -> c.isEmpty());
+        if (stream.copies().size() != stream.replicas()
+                || !areAllCurrent
+                || stream.change() != StreamGroup.Change.NONE) {
+            List<ServerName> lacking = stream.copies().entrySet().stream()
+                    .filter(c -> !reachable.contains(c.getKey())
+                            || c.getValue().isEmpty()
+                            || !c.getValue().equals(stream.copies().get(stream.leader())))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            reportEndState(stream.id() + " does not get " + Messages.count(stream.replicas(), "current replica")
+                    + (lacking.isEmpty()
+                            ? ", but " + stream.copies().size()
+                            : ": " + Messages.all(lacking) + " would not run, or lack messages"));
+        }
+    }
+
+    /** Its placement has too few servers, and the plan is about something else. */
+    private boolean hasUnsatisfiablePlacement(StreamGroup stream) {
+        return expected.fullyReplicated() == ExpectedEndState.FullyReplicated.PLACEABLE
+                && end.choosePeers(List.of(), stream.tags(), stream.replicas()).size() < stream.replicas();
+    }
+
+    /** All its members ran from the beginning with a leader: a member that is behind catches up by itself. */
+    private boolean catchesUpByItself(StreamGroup stream) {
+        StreamGroup before = trace.start().streams().get(stream.id());
+        SortedSet<ServerName> members = new TreeSet<>(stream.copies().keySet());
+        return before != null
+                && before.leader() != null
+                && before.change() == StreamGroup.Change.NONE
+                && members.equals(before.copies().keySet())
+                && members.size() == stream.replicas()
+                && trace.start().here().containsAll(members)
+                && reachable.containsAll(members);
+    }
+
+    private void reportEndState(String sentence) {
+        report(SafetyRule.END, sentence);
+    }
+}

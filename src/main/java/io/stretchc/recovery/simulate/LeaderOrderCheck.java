@@ -1,0 +1,83 @@
+package io.stretchc.recovery.simulate;
+
+import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
+import static io.stretchc.recovery.steps.Trait.KEEPS_LEADER;
+import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
+
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Checks that leaders move last. Moving the meta leader off an arbiter or stand-in does not count: it must happen before that server leaves. Nor does moving it off a server that restarts next. Looks at the whole plan, since the steps of one stream affect another here.
+ */
+final class LeaderOrderCheck {
+    private LeaderOrderCheck() {}
+
+    static Optional<Violation> check(SimulationTrace trace, StreamBatch batch, List<Step> plan) {
+        int executedSteps = trace.completedSteps() < batch.indices().size()
+                ? batch.indices().get(trace.completedSteps())
+                : plan.size();
+        int traceStep = 0;
+        int lastLeaderMove = -1;
+        for (int step = 0; step < executedSteps; step++) {
+            Action action = plan.get(step).action();
+            if (action.is(DISTURBS_LEADERS) && lastLeaderMove >= 0) {
+                return Optional.of(new Violation(
+                        step,
+                        SafetyRule.LEADERS_LAST,
+                        action.phrase() + " comes after "
+                                + plan.get(lastLeaderMove).action().phrase() + ", which may undo it"));
+            }
+            boolean isFinalPlacement = action.stream() != null
+                    || (!hasDepartingPeers(trace.before(traceStep), trace.expected())
+                            && !trace.before(traceStep).wouldAdmitRemovedNames(action.preferred()));
+            if (action.is(MOVES_LEADER)
+                    && isFinalPlacement
+                    && !allowsAnyLeader(action, trace.end())
+                    && !preparesNextStep(plan, step)) {
+                lastLeaderMove = step;
+            }
+            if (traceStep < batch.indices().size() && batch.indices().get(traceStep) == step) {
+                traceStep++;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether the next step restarts a server that the leader is not to be on, or scales the stream, which keeps the leader's replica. */
+    private static boolean preparesNextStep(List<Step> plan, int step) {
+        if (step + 1 == plan.size()) {
+            return false;
+        }
+        Action action = plan.get(step).action();
+        Action next = plan.get(step + 1).action();
+        return next.restarts() != null
+                ? !action.preferred().contains(next.restarts())
+                : next.is(KEEPS_LEADER) && Objects.equals(next.stream(), action.stream());
+    }
+
+    /**
+     * Every member may lead in the end, so a leader that only leaves a server is not at home, and cannot be driven from it. A
+     * stream that is not in this world is like another that is.
+     */
+    private static boolean allowsAnyLeader(Action action, World end) {
+        StreamGroup stream = end.stream(action.stream());
+        return action.stream() == null
+                ? action.preferred().containsAll(end.meta().peers())
+                : stream == null
+                        || action.preferred().containsAll(stream.copies().keySet());
+    }
+
+    /** Returns whether a server that runs is still to leave the meta group. */
+    private static boolean hasDepartingPeers(World world, ExpectedEndState expected) {
+        return world.meta().peers().stream().anyMatch(peer -> {
+            Node node = world.nodes().get(peer);
+            return node != null
+                    && (node.role().votesOnly()
+                            || (expected.isLeaving(peer) && world.here().contains(peer)));
+        });
+    }
+}

@@ -1,0 +1,92 @@
+package io.stretchc.recovery.simulate;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LossEntry.Fate;
+import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/** Checks the loss report of a recovery: for each stream that lost its majority, it must agree with what the servers hold. */
+final class LossReportCheck extends SafetyCheck {
+    LossReportCheck(SimulationTrace trace) {
+        super(trace);
+    }
+
+    @Override
+    void check() {
+        if (!trace.expected().isPermanentLoss()) {
+            return;
+        }
+        SortedSet<ServerName> reachable = trace.start().here();
+        for (StreamGroup stream : trace.start().streams().values()) {
+            LossEntry entry = trace.losses().get(stream.id());
+            // a member that answers without a copy has nothing, even where it can vote
+            SortedMap<ServerName, Copy> survivingReplicas = stream.replicasWithData(reachable);
+            if (entry == null && survivingReplicas.size() < Quorum.of(Math.max(1, groupSize(stream)))) {
+                reportMismatch(stream.id() + " lost its majority, but the loss report does not name it");
+            } else if (entry != null) {
+                checkEntry(stream, survivingReplicas, entry);
+            }
+        }
+        checkBackups();
+    }
+
+    private void checkEntry(StreamGroup stream, SortedMap<ServerName, Copy> survivingReplicas, LossEntry entry) {
+        Fate actual = Fate.of(
+                survivingReplicas.size(),
+                groupSize(stream)); // of a stream that the leader only names, nobody knows more
+        if (entry.fate() != actual && !matchesBackup(entry, actual)) {
+            reportMismatch("the loss report says " + entry.fate() + " of " + stream.id() + ", but it is " + actual);
+        }
+        long highestSequence =
+                survivingReplicas.values().stream().mapToLong(Copy::last).max().orElse(0);
+        if (entry.lastSequence() > highestSequence) {
+            reportMismatch("the loss report promises " + stream.id() + " up to " + entry.lastSequence()
+                    + ", but survivors hold it up to " + highestSequence);
+        }
+    }
+
+    /** For a stream that is gone with its configuration, only the backup shows how many replicas it had. */
+    private static boolean matchesBackup(LossEntry entry, Fate actual) {
+        Backup backup = entry.backup();
+        return backup != null && actual.gone() && entry.fate() == Fate.of(0, backup.replicas());
+    }
+
+    /** Streams that come back from a backup must be in the loss report, and those in it must come back. */
+    private void checkBackups() {
+        var restored = new TreeMap<StreamId, Backup>();
+        for (Action action : trace.actions()) {
+            if (action.stream() != null && action.backup() != null) {
+                restored.put(action.stream(), action.backup());
+            }
+        }
+        trace.losses().forEach((id, entry) -> {
+            Backup reported = entry.backup();
+            Backup restoredFrom = restored.remove(id);
+            if (reported != null && !reported.equals(restoredFrom)) {
+                reportMismatch(
+                        "the loss report says that " + id + " comes back from a backup, but no step restores it");
+            }
+            if (reported == null && restoredFrom != null) {
+                reportMismatch(id + " is restored from a backup, but the loss report does not say so");
+            }
+        });
+        restored.keySet()
+                .forEach(id -> reportMismatch(id + " is restored from a backup, but the loss report does not name it"));
+    }
+
+    /** The copies that the stream should have: what is acknowledged by fewer members was never meant to be safe. */
+    private static int groupSize(StreamGroup stream) {
+        return Math.max(stream.copies().size(), stream.replicas());
+    }
+
+    private void reportMismatch(String sentence) {
+        report(SafetyRule.LOSS_REPORT, sentence);
+    }
+}

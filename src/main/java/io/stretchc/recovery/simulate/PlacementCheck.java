@@ -1,0 +1,133 @@
+package io.stretchc.recovery.simulate;
+
+import io.stretchc.language.topology.ServerName;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Checks the laws about tags, and about streams that get other servers while no site is lost. */
+final class PlacementCheck extends SafetyCheck {
+    PlacementCheck(SimulationTrace trace) {
+        super(trace);
+    }
+
+    @Override
+    void check() {
+        for (step = 0; step < trace.completedSteps(); step++) {
+            ServerName retagged = action().retags();
+            if (retagged != null) {
+                checkRetagging(retagged);
+            }
+            checkUniqueTags();
+            if (trace.expected().forbidsDegradation()) {
+                checkStreamsStayWritable();
+            }
+        }
+        if (trace.expected().forbidsDegradation() && trace.failure() == null) {
+            trace.start().streams().values().forEach(this::checkRedundancyIsKept);
+        }
+    }
+
+    /** A change of the topology may give a server another unique tag, and move its streams later. */
+    private void checkRetagging(ServerName server) {
+        boolean isTopologyChange = trace.expected().retagged().contains(server);
+        World judged = isTopologyChange ? trace.end() : after();
+        Node before = before().nodes().get(server);
+        Node after = judged.nodes().get(server);
+        if (before == null || after == null) {
+            return;
+        }
+        if (!isTopologyChange && !uniqueTagOf(before).equals(uniqueTagOf(after))) {
+            reportOnce(SafetyRule.TAGS, server, server + " would have another unique tag than it had");
+        }
+        for (StreamGroup stream :
+                (isTopologyChange ? judged : before()).streams().values()) {
+            if (stream.copies().containsKey(server)
+                    && before.tags().containsAll(stream.tags())
+                    && !after.tags().containsAll(stream.tags())) {
+                reportOnce(
+                        SafetyRule.TAGS, stream.id(), stream.id() + " would stay on " + server + ", without its tags");
+            }
+        }
+    }
+
+    private Optional<String> uniqueTagOf(Node node) {
+        String prefix = trace.start().uniquePrefix();
+        return prefix.isEmpty()
+                ? Optional.empty()
+                : node.tags().stream().filter(t -> t.startsWith(prefix)).findFirst();
+    }
+
+    private void checkUniqueTags() {
+        World world = after();
+        for (StreamGroup s : world.streams().values()) {
+            StreamGroup start = trace.start().streams().get(s.id());
+            if (countDuplicateUniqueTags(world, s)
+                    > (start == null ? 0 : countDuplicateUniqueTags(trace.start(), start))) {
+                reportOnce(
+                        SafetyRule.UNIQUE,
+                        s.id(),
+                        s.id() + " would have two replicas with the same unique tag: "
+                                + s.copies().keySet());
+            }
+        }
+    }
+
+    /** The number of members that have the unique tag of another member. */
+    private int countDuplicateUniqueTags(World world, StreamGroup stream) {
+        List<String> values =
+                peerNodes(world, stream).flatMap(n -> uniqueTagOf(n).stream()).toList();
+        return values.size() - new TreeSet<>(values).size();
+    }
+
+    private void checkStreamsStayWritable() {
+        SortedSet<ServerName> reachableAtStart = trace.start().here();
+        World world = after();
+        for (StreamGroup start : trace.start().streams().values()) {
+            StreamGroup current = world.streams().get(start.id());
+            boolean wasWritable = start.elects(reachableAtStart);
+            if (wasWritable && (current == null || !current.elects(world.here()))) {
+                reportOnce(
+                        SafetyRule.WORSE,
+                        start.id(),
+                        start.id() + " accepted writes at the beginning, but does not after " + action().phrase());
+            }
+        }
+    }
+
+    /** A stream keeps its copies, unless the target has fewer, and its sites, unless the loss report says otherwise. */
+    private void checkRedundancyIsKept(StreamGroup start) {
+        World end = trace.end();
+        StreamGroup current = end.streams().get(start.id());
+        ExpectedEndState.StreamGoal goal = trace.expected().streams().get(start.id());
+        // a stream with more members than replicas has too many, and gives the rest up when it moves
+        int wanted = goal == null ? start.replicas() : Math.min(start.replicas(), goal.replicas());
+        long requiredReplicas =
+                Math.min(wanted, start.replicasWithData(trace.start().here()).size());
+        if (current == null || current.replicasWithData(end.here()).size() < requiredReplicas) {
+            reportOnce(SafetyRule.WORSE, start.id(), start.id() + " has fewer copies than it had");
+        } else if (countSites(end, current) < countSites(trace.start(), start)
+                && !trace.losses().containsKey(start.id())) {
+            reportOnce(
+                    SafetyRule.WORSE,
+                    start.id(),
+                    start.id() + " is in fewer sites than it was, but the loss report does not say so");
+        }
+    }
+
+    private static long countSites(World world, StreamGroup stream) {
+        return peerNodes(world, stream)
+                .map(Node::site)
+                .filter(Objects::nonNull)
+                .distinct()
+                .count();
+    }
+
+    private static Stream<Node> peerNodes(World world, StreamGroup stream) {
+        return stream.copies().keySet().stream()
+                .flatMap(n -> Stream.ofNullable(world.nodes().get(n)));
+    }
+}

@@ -1,0 +1,198 @@
+package io.stretchc.recovery.simulate;
+
+import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_STREAM_QUORUM;
+import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
+import static io.stretchc.recovery.steps.Trait.SPARES_OLDER_SERVERS;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.release.Quorum;
+import io.stretchc.release.Upgrades;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Checks the laws about copies of streams: which servers may be removed or stopped, and which messages must never be lost. */
+final class ReplicaSafetyCheck extends SafetyCheck {
+    ReplicaSafetyCheck(SimulationTrace trace) {
+        super(trace);
+    }
+
+    @Override
+    void check() {
+        for (step = 0; step < trace.completedSteps(); step++) {
+            checkAction(action(), before());
+            checkMessagesSurvive(after());
+        }
+    }
+
+    private void checkAction(Action action, World world) {
+        ServerName leaving = world.nameOf(action.leavesMetaGroup());
+        if (leaving != null) {
+            world.streams().values().forEach(s -> checkEviction(s, leaving, world));
+            world.streams().values().forEach(s -> checkDataHolderStays(s, leaving, world, action));
+            world.streams().values().forEach(s -> checkStreamDoesNotReturnEmpty(s, leaving));
+        }
+        StreamGroup stream = world.stream(action.stream());
+        ServerName replaced = world.nameOf(action.leavesStream());
+        if (stream != null && replaced != null) {
+            checkEviction(stream, replaced, world);
+            checkDataHolderStays(stream, replaced, world, action);
+        }
+        ServerName restarted = action.restarts();
+        if (restarted != null) {
+            checkQuorumDuringRestart(restarted, world);
+            if (!action.is(SPARES_OLDER_SERVERS)) {
+                checkVersionCompatibility(restarted);
+            }
+        }
+        ServerName stopped = action.stops();
+        if (stopped != null) {
+            world.streams().values().forEach(s -> checkDataHolderStays(s, stopped, world, action));
+        }
+        if (stream != null
+                && action.is(FORCES_WITHOUT_STREAM_QUORUM)
+                && !stream.elects(world.here())
+                && !trace.reportsLossOf(stream)) {
+            report(
+                    SafetyRule.EVICTION,
+                    action.phrase() + " gives up copies that are out of reach, but the loss report does not say so");
+        }
+    }
+
+    /** A stream of one or two replicas is away for some seconds in any case. */
+    private void checkQuorumDuringRestart(ServerName server, World world) {
+        SortedSet<ServerName> others = new TreeSet<>(world.here());
+        others.remove(server);
+        boolean isOnlyPeer =
+                world.meta().size() == 1; // nobody else can lead, and it is away for some seconds in any case
+        if (!isOnlyPeer && world.meta().leader() != null && !world.elects(others)) {
+            report(SafetyRule.RESTART, "without " + server + " the meta group has no quorum, while it is restarted");
+        }
+        for (StreamGroup stream : world.streams().values()) {
+            boolean needsOtherPeers =
+                    stream.copies().containsKey(server) && stream.copies().size() > 2;
+            if (needsOtherPeers && stream.leader() != null && !stream.elects(others)) {
+                report(
+                        SafetyRule.RESTART,
+                        "without " + server + " " + stream.id() + " has no quorum, while it is restarted");
+            }
+        }
+    }
+
+    private void checkVersionCompatibility(ServerName server) {
+        Node oldNode = before().nodes().get(server);
+        Node newNode = after().nodes().get(server);
+        if (oldNode == null || newNode == null || oldNode.version().equals(newNode.version())) {
+            return;
+        }
+        after().nodes().values().stream()
+                .filter(n -> after().here().contains(n.name()))
+                .filter(n -> !Upgrades.runTogether(n.version(), newNode.version()))
+                .findFirst()
+                .ifPresent(other -> report(
+                        SafetyRule.RELEASES,
+                        server + " would run " + newNode.version() + " beside " + other.name() + ", which runs "
+                                + other.version() + ", and these two must not run side by side"));
+    }
+
+    private void checkEviction(StreamGroup stream, ServerName server, World world) {
+        Copy replica = stream.copies().get(server);
+        if (replica == null || replica.isEmpty() || trace.reportsLossOf(stream)) {
+            return;
+        }
+        SortedSet<ServerName> reachable = world.here();
+        long safeReplicas = stream.replicasWithData(reachable).entrySet().stream()
+                .filter(e -> !e.getKey().equals(server))
+                .filter(e -> replica.equals(Copy.UNSEEN) || e.getValue().compareTo(replica) >= 0)
+                .count();
+        int needed = reachable.contains(server)
+                ? Quorum.of(stream.replicas())
+                : Quorum.of(stream.copies().size());
+        if (safeReplicas < Math.max(1, needed)) {
+            report(
+                    SafetyRule.EVICTION,
+                    "the removal of " + server + " gives up a copy of " + stream.id() + ", of which " + safeReplicas
+                            + " others are available, but the loss report does not say so");
+        }
+    }
+
+    /** A stream that the plan creates anew must not come back by itself before. */
+    private void checkStreamDoesNotReturnEmpty(StreamGroup before, ServerName server) {
+        World after = after();
+        StreamGroup streamAfter = after.streams().get(before.id());
+        boolean electsEmpty =
+                streamAfter != null && !before.elects(before().here()) && streamAfter.canElectEmptyLeader(after.here());
+        if (electsEmpty && trace.actions().stream().skip(step).anyMatch(a -> isRecreationOf(a, before))) {
+            reportOnce(
+                    SafetyRule.EMPTY,
+                    before.id(),
+                    "the removal of " + server + " brings " + before.id()
+                            + " back empty, and it accepts writes before the plan creates it anew");
+        }
+    }
+
+    private static boolean isRecreationOf(Action action, StreamGroup stream) {
+        return action.is(MAKES_ANEW) && stream.id().equals(action.stream());
+    }
+
+    private void checkDataHolderStays(StreamGroup stream, ServerName server, World world, Action action) {
+        Copy replica = stream.copies().getOrDefault(server, Copy.BLANK);
+        SortedSet<ServerName> reachable = world.here();
+        boolean hasEmptyPeers = stream.copies().entrySet().stream()
+                .anyMatch(e -> reachable.contains(e.getKey()) && e.getValue().isEmpty());
+        if (reachable.contains(server) && !replica.isEmpty() && hasEmptyPeers) {
+            report(
+                    SafetyRule.HOLDER,
+                    action.phrase() + " removes a copy of " + stream.id() + " while blank members of it exist");
+        }
+    }
+
+    private void checkMessagesSurvive(World world) {
+        SortedSet<ServerName> reachable = world.here();
+        for (StreamGroup stream : world.streams().values()) {
+            Optional<Copy> fullestNow = findFullestReplica(stream, reachable);
+            if (fullestNow.isEmpty()
+                    && stream.canElectEmptyLeader(reachable)
+                    && hasUnreachableDataHolder(stream, world)) {
+                reportOnce(
+                        SafetyRule.HOLDER,
+                        stream.id(),
+                        "blank members can elect an empty leader of " + stream.id()
+                                + " while those that hold its messages are away");
+            }
+            StreamGroup start = trace.start().streams().get(stream.id());
+            Optional<Copy> fullestAtStart = start == null
+                    ? Optional.empty()
+                    : findFullestReplica(start, trace.start().here());
+            if (fullestAtStart.isPresent()
+                    && fullestAtStart.get().last() > 0
+                    && (fullestNow.isEmpty() || fullestNow.get().compareTo(fullestAtStart.get()) < 0)) {
+                reportOnce(
+                        SafetyRule.DATA,
+                        stream.id(),
+                        "a survivor held " + stream.id() + " up to "
+                                + fullestAtStart.get().last() + ", and after "
+                                + action().phrase() + " no running server does");
+            }
+        }
+    }
+
+    /** Returns whether a copy with messages exists on a server that does not answer and was not given up. */
+    private static boolean hasUnreachableDataHolder(StreamGroup stream, World world) {
+        return stream.copies().entrySet().stream()
+                .filter(e -> !e.getValue().isEmpty() && !world.here().contains(e.getKey()))
+                .anyMatch(e -> {
+                    Node node = world.nodes().get(e.getKey());
+                    SiteName site = node == null ? null : node.site();
+                    return site == null || !world.attested().contains(site);
+                });
+    }
+
+    private static Optional<Copy> findFullestReplica(StreamGroup stream, SortedSet<ServerName> reachable) {
+        return stream.replicasWithData(reachable).values().stream().max(Comparator.naturalOrder());
+    }
+}

@@ -1,0 +1,172 @@
+package io.stretchc.recovery.simulate;
+
+import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
+import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
+import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
+import static io.stretchc.recovery.steps.Trait.WAITS;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.Step;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Laws about the conditions of steps. {@code apply} skips a step if the conditions after it hold already, and waits for
+ * the conditions before it and after it, so a wrong condition skips a step or waits in vain.
+ */
+final class StepConditionCheck extends SafetyCheck {
+    private final Map<ServerName, String> peerIds = new HashMap<>();
+
+    StepConditionCheck(SimulationTrace trace) {
+        super(trace);
+    }
+
+    @Override
+    void check() {
+        for (step = 0; step < trace.completedSteps(); step++) {
+            checkStep(trace.steps().get(step), before(), after());
+        }
+    }
+
+    private void checkStep(Step step, World before, World after) {
+        boolean isSkipped =
+                !step.after().isEmpty() && unmet(step, step.after(), before).isEmpty();
+        boolean isCalled = step.after().isEmpty() || step.action().is(CALLED_IN_ANY_CASE);
+        if (isCalled || !isSkipped) {
+            reportUnmet(SafetyRule.BEFORE, step, step.before(), before, "can never begin");
+        }
+        if (isCalled) {
+            reportUnmet(SafetyRule.BEFORE, step, step.before(), after, "can never begin again after an interruption");
+        }
+        reportUnmet(SafetyRule.AFTER, step, step.after(), after, "never ends");
+        checkEffectIsObservable(step, before, after);
+    }
+
+    /** Names the conditions that do not become true after this world, however long one waits, and what that prevents. */
+    private void reportUnmet(SafetyRule rule, Step step, List<Condition> conditions, World after, String consequence) {
+        String prefix = step.action().phrase() + " " + consequence + ", because this never becomes true: ";
+        unmet(step, conditions, after.afterElection().settled()).forEach(c -> report(rule, prefix + c.sentence()));
+    }
+
+    private void checkEffectIsObservable(Step step, World before, World after) {
+        String phrase = step.action().phrase();
+        if (step.after().isEmpty()) {
+            if (step.action().evidence() == Action.Evidence.REPLY) {
+                report(SafetyRule.EFFECT, "nothing shows that " + phrase + " had its effect");
+            }
+            return;
+        }
+        if (unmet(step, step.after(), before, true).isEmpty()
+                && !snapshotOf(before.settled()).equals(snapshotOf(after))) {
+            report(SafetyRule.EFFECT, phrase + " would be skipped: the conditions after it already hold before it");
+        }
+        for (Map.Entry<String, World> failure :
+                worldsWithoutEffect(step.action(), before, after).entrySet()) {
+            if (unmet(step, step.after(), failure.getValue()).isEmpty()) {
+                report(
+                        SafetyRule.EFFECT,
+                        "the conditions after " + phrase + " do not show its effect: they also hold "
+                                + failure.getKey());
+            }
+        }
+    }
+
+    /** Worlds in which a step has not had its effect, each with a clause that describes it. */
+    private Map<String, World> worldsWithoutEffect(Action action, World before, World after) {
+        var failure = new LinkedHashMap<String, World>();
+        StreamGroup stream = after.stream(action.stream());
+        if (action.is(MOVES_LEADER)) {
+            findOtherLeader(action, before, stream)
+                    .ifPresent(other -> failure.put(
+                            "if " + other + " leads",
+                            stream == null
+                                    ? after.with(after.meta().withLeader(other))
+                                    : after.with(stream.withLeader(other))));
+        }
+        for (ServerName server : action.awaitedMembers()) {
+            Node node = after.nodes().get(server);
+            if (node != null) {
+                failure.put("if " + server + " does not answer", after.with(node.withState(Node.State.DOWN)));
+            }
+        }
+        for (SiteName site : action.lost()) {
+            after.nodes().values().stream()
+                    .filter(n -> site.equals(n.site()))
+                    .forEach(n -> failure.put(
+                            "if " + n.name() + " of site " + site + " answers",
+                            after.withStartedServer(n.withState(Node.State.UP))));
+        }
+        if (stream != null && (action.is(WAITS) || action.is(MAKES_ANEW))) {
+            failure.put("if the stream has no leader", after.with(stream.withLeader(null)));
+            if (mustHaveMessages(stream, action)) {
+                addWorldsWithLostMessages(failure, stream, after);
+            }
+        }
+        return failure;
+    }
+
+    private static void addWorldsWithLostMessages(Map<String, World> failure, StreamGroup stream, World after) {
+        for (ServerName member : stream.copies().keySet()) {
+            if (stream.copies().size() > 1 && after.here().contains(member)) {
+                failure.put("if " + member + " has no message", after.with(stream.withEmptyStoresOn(Set.of(member))));
+            }
+        }
+        failure.put(
+                "if all messages are lost",
+                after.with(stream.withEmptyStoresOn(stream.copies().keySet())));
+    }
+
+    /** A server that could lead instead of the preferred ones. */
+    private static Optional<ServerName> findOtherLeader(Action action, World world, @Nullable StreamGroup stream) {
+        Set<ServerName> members =
+                stream == null ? world.meta().peers() : stream.copies().keySet();
+        return members.stream()
+                .filter(m -> world.here().contains(m) && !action.preferred().contains(m))
+                .findFirst();
+    }
+
+    /** Returns whether a survivor held messages at the beginning, or the backup has some. */
+    private boolean mustHaveMessages(StreamGroup stream, Action action) {
+        StreamGroup start = trace.start().stream(stream.id());
+        SortedSet<ServerName> here = trace.start().here();
+        if (action.backup() != null && action.backup().lastSequence() > 0) {
+            return true;
+        }
+        return start != null
+                && !action.is(MAKES_ANEW)
+                && start.copies().entrySet().stream()
+                        .anyMatch(e -> here.contains(e.getKey()) && e.getValue().last() > 0);
+    }
+
+    private static ClusterSnapshot snapshotOf(World world) {
+        return Projection.of(world, "cluster");
+    }
+
+    /** A step of the cluster is checked several times, each time with other streams. */
+    private List<Condition> unmet(Step step, List<Condition> conditions, World world) {
+        return unmet(step, conditions, world, false);
+    }
+
+    private List<Condition> unmet(Step step, List<Condition> conditions, World world, boolean late) {
+        if (conditions.isEmpty()) {
+            return List.of();
+        }
+        ClusterSnapshot shown = Projection.of(world, conditions, peerIds, late);
+        return conditions.stream()
+                .filter(c -> c.stream() == null
+                        || step.action().stream() != null
+                        || trace.start().streams().containsKey(c.stream()))
+                .filter(c -> !c.holds(shown))
+                .toList();
+    }
+}

@@ -1,0 +1,198 @@
+package io.stretchc.recovery.simulate;
+
+import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
+import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
+import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
+import static io.stretchc.recovery.steps.Trait.CONFIRMS_META_LEADER;
+import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
+import static io.stretchc.recovery.steps.Trait.FORCES;
+import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_META_LEADER;
+import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_STREAM_QUORUM;
+import static io.stretchc.recovery.steps.Trait.LAPSES;
+import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
+import static io.stretchc.recovery.steps.Trait.WAITS;
+
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the laws about the order of steps. */
+final class StepOrderCheck extends SafetyCheck {
+    /** The servers to which the lead of the meta group was moved last. */
+    private List<ServerName> metaLeaderCandidates = List.of();
+
+    StepOrderCheck(SimulationTrace trace) {
+        super(trace);
+    }
+
+    @Override
+    void check() {
+        checkStartsWithCensus();
+        for (step = 0; step < trace.attemptedSteps(); step++) {
+            checkAttestation(action(), before());
+            checkLeaderWasMovedAway(action(), before());
+            checkAwaitedReplicas(action());
+            checkRemovalIsIntended(action(), before());
+        }
+        checkOneChangeAtATime();
+    }
+
+    private void checkStartsWithCensus() {
+        boolean startsWithCensus = !trace.actions().isEmpty()
+                && trace.actions().get(0).is(COUNTS_SERVERS)
+                && (trace.lostSite() == null || trace.actions().get(0).lost().contains(trace.lostSite()));
+        if (!startsWithCensus) {
+            report(
+                    SafetyRule.CENSUS,
+                    trace.lostSite() == null
+                            ? "the plan does not start with a census"
+                            : "the plan does not start with a census that calls site " + trace.lostSite() + " lost");
+        }
+    }
+
+    private void checkAttestation(Action action, World world) {
+        SiteName site = trace.lostSite() != null ? trace.lostSite() : findAbandonedSite(action, world);
+        if (site != null && !world.attested().contains(site) && forcesQuorum(action, world)) {
+            report(
+                    SafetyRule.ATTESTATION,
+                    "nobody has attested that site " + site + " is gone, but " + action.phrase()
+                            + " relies on that: if the site is only cut off, both sides go on");
+        }
+    }
+
+    /** The site that the action would give up, of those that are away. */
+    private static @Nullable SiteName findAbandonedSite(Action action, World world) {
+        ServerName leaving = world.nameOf(action.leavesMetaGroup());
+        if (leaving != null) {
+            Node node = world.nodes().get(leaving);
+            SiteName site = node == null ? null : node.site();
+            return site != null && world.cuts().contains(site) ? site : null;
+        }
+        return action.is(LAPSES) && !world.cuts().isEmpty() ? world.cuts().first() : null;
+    }
+
+    private static boolean forcesQuorum(Action action, World world) {
+        StreamGroup stream = world.stream(action.stream());
+        return action.is(FORCES)
+                || (action.is(FORCES_WITHOUT_META_LEADER) && world.meta().leader() == null)
+                || (action.is(FORCES_WITHOUT_STREAM_QUORUM) && stream != null && !stream.elects(world.here()));
+    }
+
+    private void checkOneChangeAtATime() {
+        var moving = new TreeSet<StreamId>();
+        var half = new TreeSet<StreamId>(); // changed, current, and with a dead member that goes next
+        boolean electing = false;
+        for (step = 0; step < trace.attemptedSteps(); step++) {
+            Action action = action();
+            World world = before();
+            StreamId id = action.stream();
+            if (id != null && action.is(WAITS)) {
+                if (action.away() > countUnreachablePeers(id, world)) {
+                    reportTooEarly(action, "it skips members that run, or do not exist");
+                } else if (action.away() > 0 && moving.contains(id)) {
+                    half.add(id);
+                } else if (action.away() == 0) {
+                    half.remove(id);
+                    moving.remove(id);
+                }
+            } else if (action.is(CONFIRMS_META_LEADER)) {
+                electing = false;
+            } else if (id != null && action.leavesStream() != null) {
+                if (!moving.add(id) && !half.remove(id)) {
+                    reportTooEarly(action, "the plan did not wait for its last change");
+                }
+            } else if (id != null && action.is(CHANGES_REPLICAS)) {
+                if (!moving.add(id)) {
+                    reportTooEarly(action, "the plan did not wait for its last move");
+                }
+                if (electing) {
+                    reportTooEarly(action, "the plan did not check that the meta group has a leader");
+                }
+            } else if (action.is(CHANGES_MEMBERS)) {
+                var open = new TreeSet<>(moving);
+                open.removeIf(moved -> half.contains(moved) && leavesStreamThroughMetaRemoval(action, moved, world));
+                if (!open.isEmpty()) {
+                    reportTooEarly(action, "the move of " + open.first() + " was not waited for");
+                }
+                if (electing && !action.is(ADDS_VOTES)) {
+                    reportTooEarly(action, "the plan did not check that the meta group has a leader");
+                }
+                electing |= action.is(ADDS_VOTES) && world.meta().leader() == null;
+            }
+        }
+        if (trace.failure() == null && electing) {
+            report(SafetyRule.ONE_CHANGE, "the plan ends without checking that the meta group has a leader");
+        }
+        if (trace.failure() == null && !moving.isEmpty()) {
+            report(SafetyRule.ONE_CHANGE, "the plan ends before the move of " + moving.first() + " is confirmed");
+        }
+    }
+
+    /** Members of a stream that do not run. */
+    private static long countUnreachablePeers(StreamId id, World world) {
+        StreamGroup stream = world.streams().get(id);
+        return stream == null
+                ? 0
+                : stream.copies().keySet().stream()
+                        .filter(n -> !world.here().contains(n))
+                        .count();
+    }
+
+    /** A peer that a stream cannot remove by its id leaves the stream by its removal from the meta group (2.10.27). */
+    private static boolean leavesStreamThroughMetaRemoval(Action action, StreamId id, World world) {
+        StreamGroup stream = world.streams().get(id);
+        Peer leaving = action.leavesMetaGroup();
+        return leaving != null
+                && leaving.name() == null
+                && stream != null
+                && stream.copies().containsKey(world.nameOf(leaving.id()));
+    }
+
+    private void reportTooEarly(Action action, String reason) {
+        report(SafetyRule.ONE_CHANGE, action.phrase() + " comes too early: " + reason);
+    }
+
+    private void checkLeaderWasMovedAway(Action action, World world) {
+        if (action.is(MOVES_LEADER) && action.stream() == null) {
+            metaLeaderCandidates = action.preferred();
+        }
+        ServerName leaving = action.stops() == null ? world.nameOf(action.leavesMetaGroup()) : action.stops();
+        if (leaving != null
+                && world.here().contains(leaving)
+                && world.meta().peers().contains(leaving)
+                && (metaLeaderCandidates.isEmpty() || metaLeaderCandidates.contains(leaving))) {
+            report(
+                    SafetyRule.LEADER_OFF,
+                    action.phrase()
+                            + " may hit the leader of the meta group, which was not moved to another server before");
+        }
+    }
+
+    /** Only members that the target calls gone may be removed, and reserves. */
+    private void checkRemovalIsIntended(Action action, World world) {
+        ServerName leaving = world.nameOf(action.leavesMetaGroup());
+        Node node = leaving == null ? null : world.nodes().get(leaving);
+        if (node != null
+                && node.role() == Role.SERVER
+                && world.meta().peers().contains(node.name())
+                && !trace.expected().isLeaving(node.name())) {
+            report(SafetyRule.NOT_OURS, action.phrase() + " removes a server that is to stay a member");
+        }
+    }
+
+    private void checkAwaitedReplicas(Action action) {
+        StreamGroup stream = before().stream(action.stream());
+        if (stream != null && action.awaitedReplicas() > stream.replicas()) {
+            report(
+                    SafetyRule.MOVE_ONLY,
+                    stream.id() + " has " + stream.replicas() + " replicas, and " + action.awaitedReplicas()
+                            + " are waited for, which would require scaling it");
+        }
+    }
+}

@@ -1,0 +1,240 @@
+package io.stretchc.recovery.simulate;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.simulate.Outcome.AlreadyDone;
+import io.stretchc.recovery.simulate.Outcome.Done;
+import io.stretchc.recovery.simulate.Outcome.Refused;
+import io.stretchc.recovery.simulate.Outcome.Stuck;
+import io.stretchc.recovery.simulate.StreamGroup.Change;
+import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The effects of actions on one stream. */
+record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reachable) {
+    StreamEffects(World world, StreamGroup stream) {
+        this(world, stream, world.here());
+    }
+
+    /**
+     * {@code STREAM.UPDATE} with other tags. If the stream has no quorum, it is carried out up to 2.11 and on 2.14.0; on 2.15.1 the tags are stored, but no answer comes until the dead members are removed. Without any copy it never works.
+     */
+    Outcome move(List<String> wanted) {
+        List<String> tags = Tag.folded(wanted);
+        if (world.meta().leader() == null) {
+            return refused("the meta group has no leader, so the update is not answered (503/10008)");
+        }
+        List<ServerName> target = world.choosePeers(stream.copies().keySet(), tags, stream.replicas());
+        boolean isPlaced = tags.equals(stream.tags())
+                && target.size() == stream.replicas()
+                && stream.copies().keySet().containsAll(target)
+                && stream.change() != Change.STUCK;
+        if (isPlaced && (stream.change() == Change.FILLING || stream.copies().size() == target.size())) {
+            return new AlreadyDone(world);
+        }
+        boolean hasQuorum = stream.elects(reachable);
+        // an update that changes no tag moves nothing (2.10.27: a peer of unknown name stayed)
+        if (hasQuorum && stream.change() != Change.STUCK && Tag.same(tags, stream.tags())) {
+            return new AlreadyDone(world);
+        }
+        if (!hasQuorum && stream.replicasWithData(reachable).isEmpty()) {
+            return stuck(stream.id() + " has no copy left, so an update of it is never answered");
+        }
+        if (stream.change() == Change.STUCK) {
+            return refused(stream.id() + " is still being reconfigured (400/10124, 400/10226)");
+        }
+        if (!hasQuorum && ServerFact.UPDATES_NEED_QUORUM.isTrueFor(world.version())) {
+            World stored = world.with(stream.withTags(tags).withPeers(stream.copies(), null, Change.STUCK));
+            return new Stuck(
+                    stored,
+                    stream.id() + " has no quorum, and " + world.version()
+                            + " does not answer an update before the dead members are removed");
+        }
+        if (target.size() < stream.replicas()) {
+            return refused("no suitable peers for the placement " + tags + " of " + stream.id() + ": it takes "
+                    + stream.replicas() + ", and there are " + target + " (400/10005)");
+        }
+        var peers = new TreeMap<>(stream.copies());
+        peers.keySet().retainAll(reachable);
+        StreamGroup moving = stream.withTags(tags).withPeers(peers, stream.leader(), Change.FILLING);
+        return new Done(world.with(moving.withAddedPeers(target, Change.FILLING)));
+    }
+
+    /**
+     * {@code STREAM.UPDATE} with another number of replicas. Members that run stay, the leader first; a plan waits until the meta leader knows which do not. A group without quorum goes on with those that stay (2.10.27). Where more are wanted than there are members, servers with the stream's tags join.
+     */
+    Outcome scale(int wanted) {
+        if (wanted == stream.replicas()) {
+            return new AlreadyDone(world);
+        }
+        if (world.meta().leader() == null) {
+            return refused("the meta group has no leader, so the update is not answered (503/10008)");
+        }
+        boolean hasQuorum = stream.elects(reachable);
+        if (!hasQuorum
+                && (stream.replicasWithData(reachable).isEmpty()
+                        || ServerFact.UPDATES_NEED_QUORUM.isTrueFor(world.version()))) {
+            return stuck(stream.id() + " has no quorum, so an update of it is not answered");
+        }
+        var remaining = new ArrayList<ServerName>();
+        stream.copies().keySet().stream()
+                .filter(s -> reachable.contains(s))
+                .sorted(Comparator.comparing((ServerName s) -> !s.equals(stream.leader())))
+                .limit(wanted)
+                .forEach(remaining::add);
+        while (remaining.size() < wanted) {
+            Optional<ServerName> candidate = world.chooseAdditionalPeer(remaining, null, stream.tags());
+            if (candidate.isEmpty()) {
+                return refused("no suitable peers for " + wanted + " replicas of " + stream.id() + " (400/10005)");
+            }
+            remaining.add(candidate.get());
+        }
+        var peers = new TreeMap<ServerName, Copy>();
+        remaining.forEach(s -> peers.put(s, stream.copies().getOrDefault(s, Copy.BLANK)));
+        boolean hasNewPeers = peers.containsValue(Copy.BLANK);
+        return new Done(world.with(stream.withReplicas(wanted)
+                .withPeers(peers, stream.leader(), hasNewPeers ? Change.REPLACING : Change.NONE)));
+    }
+
+    /**
+     * {@code STREAM.PEER.REMOVE}: the others stay, whatever their tags, and the meta leader adds a server with the stream's tags and a unique tag of its own; with no such server the answer is 503/10075, and nothing changes (2.10.27, 2.11.17, 2.12.15, 2.15.1); 2.9.10 removes the member all the same.
+     */
+    Outcome removePeer(ServerName server) {
+        if (!stream.copies().containsKey(server)) {
+            return new AlreadyDone(world);
+        }
+        if (world.meta().leader() == null) {
+            return refused("the meta group has no leader, so the removal is not answered (503/10008)");
+        }
+        if (stream.change() == Change.STUCK) {
+            return refused(stream.id() + " is still being reconfigured (400/10124, 400/10226)");
+        }
+        if (!stream.elects(reachable)) {
+            return stuck(stream.id() + " has no quorum, so no member can leave it");
+        }
+        var remaining = new TreeSet<>(stream.copies().keySet());
+        remaining.remove(server);
+        if (remaining.size()
+                >= stream.replicas()) { // it is being moved; the answer is 503/10075 all the same (2.12.15)
+            return new Done(world.with(stream.withoutPeer(server, Change.FILLING)));
+        }
+        Optional<ServerName> added = world.chooseAdditionalPeer(remaining, server, stream.tags());
+        if (added.isEmpty() && !ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(world.version())) {
+            return new Stuck(
+                    world.with(stream.withoutPeer(server, stream.change()).withLeader(null)),
+                    "no other server has the tags " + stream.tags() + " of " + stream.id() + ": 503/10075, and "
+                            + world.version() + " removes the member all the same");
+        }
+        if (added.isEmpty()) {
+            return refused("no other server has the tags " + stream.tags() + " of " + stream.id()
+                    + " and a unique tag of its own (503/10075)");
+        }
+        return new Done(world.with(
+                stream.withoutPeer(server, stream.change()).withAddedPeers(List.of(added.get()), Change.REPLACING)));
+    }
+
+    /** Waits for a leader, and for enough members that have everything; members that a move replaced are removed. */
+    Outcome await(int replicas) {
+        if (stream.change() == Change.STUCK) {
+            return stuck(stream.id() + " stays as it is: no update of it is answered any more");
+        }
+        if (!stream.elects(reachable)) {
+            return stuck(stream.id() + " elects no leader: that needs " + stream.quorum() + " of "
+                    + stream.copies().keySet());
+        }
+        var peers = new TreeMap<ServerName, Copy>(stream.copies());
+        if (stream.change() == Change.FILLING) {
+            var target = new TreeSet<>(world.choosePeers(peers.keySet(), stream.tags(), stream.replicas()));
+            if (target.size() == stream.replicas()) {
+                peers.keySet().retainAll(target);
+                target.forEach(s -> peers.putIfAbsent(s, Copy.BLANK));
+            } else { // its new servers were chosen before they were closed to streams, and the move ends there
+                List<ServerName> chosen = stream.copies().entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue())
+                        .limit(stream.replicas())
+                        .map(Map.Entry::getKey)
+                        .toList();
+                peers.keySet().retainAll(reachable.containsAll(chosen) ? chosen : peers.keySet());
+            }
+        }
+        Copy fullest = stream.replicasWithData(reachable).values().stream()
+                .max(Comparator.naturalOrder())
+                .orElse(new Copy(0));
+        peers.replaceAll((s, c) -> reachable.contains(s) ? fullest : c);
+        long currentReplicas =
+                peers.keySet().stream().filter(s -> reachable.contains(s)).count();
+        if (currentReplicas < replicas) {
+            return stuck(stream.id() + " has " + currentReplicas + " of " + replicas
+                    + " replicas, and no other server matches " + stream.tags());
+        }
+        StreamGroup filled = stream.withPeers(peers, stream.leader(), Change.NONE);
+        return filled.equals(stream) ? new AlreadyDone(world) : new Done(world.with(filled));
+    }
+
+    /**
+     * Deletes and creates the stream, which works at once, even for a stream that answers nothing (2.11.17, 2.12.15, 2.15.1).
+     *
+     * @param lastSequence the sequence up to which it then has messages
+     */
+    Outcome recreate(List<String> wanted, long lastSequence) {
+        if (stream.recreated() && stream.leader() != null) {
+            return new AlreadyDone(world);
+        }
+        if (world.meta().leader() == null) {
+            return refused("the meta group has no leader, so nothing can be created (503/10008)");
+        }
+        List<String> tags = Tag.folded(wanted);
+        List<ServerName> target = world.choosePeers(List.of(), tags, stream.replicas());
+        if (target.size() < stream.replicas()) {
+            return refused("no suitable peers for the placement " + tags + " of " + stream.id() + " (400/10005)");
+        }
+        var peers = new TreeMap<ServerName, Copy>();
+        target.forEach(s -> peers.put(s, new Copy(lastSequence)));
+        return new Done(world.with(stream.recreatedOn(tags, peers, target.get(0))));
+    }
+
+    /** Deletes and restores the stream: a backup never replaces the copy of a running server. */
+    Outcome restore(List<String> wanted, int replicas, long lastSequence) {
+        if (stream.recreated() && stream.leader() != null) {
+            return new AlreadyDone(world);
+        }
+        if (stream.replicasWithData(reachable).values().stream().anyMatch(c -> c.last() > 0)) {
+            return refused(stream.id() + " is held by a running server, and a backup must not replace it");
+        }
+        return new StreamEffects(world, stream.withReplicas(replicas), reachable).recreate(wanted, lastSequence);
+    }
+
+    /** Repeats the step-down until one of these servers leads: 2.11 and later are told which, before it is repeated. */
+    Outcome transferLeadership(List<ServerName> preferred) {
+        if (stream.leader() == null) {
+            return refused(stream.id() + " has no leader that could step down");
+        }
+        if (preferred.contains(stream.leader())) {
+            return new AlreadyDone(world);
+        }
+        Copy best = stream.copies().getOrDefault(stream.leader(), Copy.BLANK);
+        return preferred.stream()
+                .filter(s -> reachable.contains(s)
+                        && stream.copies().getOrDefault(s, Copy.BLANK).compareTo(best) >= 0
+                        && stream.copies().containsKey(s))
+                .findFirst()
+                .<Outcome>map(s -> new Done(world.with(stream.withLeader(s))))
+                .orElseGet(() -> refused("none of " + preferred + " is a current replica of " + stream.id()));
+    }
+
+    private Outcome refused(String reason) {
+        return new Refused(world, reason);
+    }
+
+    private Outcome stuck(String reason) {
+        return new Stuck(world, reason);
+    }
+}

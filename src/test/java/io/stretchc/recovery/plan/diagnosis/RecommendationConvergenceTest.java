@@ -1,0 +1,342 @@
+package io.stretchc.recovery.plan.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Contradiction;
+import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.OddSnapshotsTest;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Recommendation;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.simulate.Meta;
+import io.stretchc.recovery.simulate.Node;
+import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.World;
+import io.stretchc.recovery.simulate.Worlds;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StopServer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * From the state of every scenario, the plan that is due is made and carried out until nothing is due any more: no way
+ * leads back to a state that it came from, and none ends before the cluster is as declared.
+ */
+class RecommendationConvergenceTest {
+    private final Set<World> visited = new HashSet<>();
+    private final TreeSet<String> problems = new TreeSet<>();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.15.3"})
+    void followingRecommendationsReachesTheDeclaredState(String version) {
+        for (String word : PlannedScenario.WORDS) {
+            boolean bridged = !word.equals("bridge") || !version.equals("2.12.15"); // nothing can bridge a loss there
+            boolean newer = !word.equals("upgrade") || !version.equals("2.15.3"); // nothing is newer than that
+            if (word.equals("recover-scattered")) {
+                walk(World.of(LostSite.scattered(version).look(), LostSite.WHOLE), LostSite.WHOLE, List.of(), word);
+            } else if (bridged && newer) {
+                PlannedScenario scenario = PlannedScenario.of(word, version);
+                walk(scenario.start(), scenario.topology(), List.of(), word);
+            }
+        }
+        assertThat(String.join("\n", problems)).isEmpty();
+    }
+
+    /** A plan that stopped after any of its steps is no dead end. */
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.3"})
+    void aPlanInterruptedAfterAnyStepIsNoDeadEnd(String version) {
+        for (String word :
+                List.of("recover", "restore", "restore-same-names", "return", "replace", "readmit", "purge")) {
+            PlannedScenario scenario = PlannedScenario.of(word, version);
+            World world = scenario.start();
+            for (Step step : scenario.plan().steps()) {
+                world = AfterRecovery.after(world, step.action());
+                if (word.equals("restore-same-names")
+                        && step.id().text().equals("start-us_1")
+                        && version.equals("2.10.27")) {
+                    continue; // one member of a stream is back, and empty: a snapshot does not show that nothing is
+                    // left
+                }
+                World interrupted = withInitialProcessIds(PlannedScenario.counting(world, scenario.topology()));
+                walk(interrupted, scenario.topology(), List.of(), word + " after " + step.id());
+            }
+        }
+        assertThat(String.join("\n", problems)).isEmpty();
+    }
+
+    /** A lost server returned in the place of its stand-in, and was stopped again. */
+    @Test
+    void aStoppedStandInIsNoDeadEnd() {
+        var gone = new StopServer(new ServerName("us_3"), Role.STAND_IN);
+        World start = AfterRecovery.after(AfterRecovery.recovered("2.12.15"), gone);
+        World counted = PlannedScenario.counting(start, LostSite.RICH);
+        assertThat(recommend(LostSite.RICH, AfterRecovery.look(counted))).isInstanceOf(Recommendation.Made.class);
+        walk(counted, LostSite.RICH, List.of(), "recover");
+        assertThat(String.join("\n", problems)).isEmpty();
+    }
+
+    /** A removed server ran again for a minute, became a member, and is away since (2.10.27). */
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.15.3"})
+    void aRemovedServerThatRejoinedAndStoppedIsNoDeadEnd(String version) {
+        World world = AfterRecovery.recovered(version);
+        var peers = new TreeSet<>(world.meta().peers());
+        peers.add(new ServerName("us_2"));
+        var meta = new Meta(
+                peers,
+                peers.size(),
+                world.meta().informed(),
+                world.meta().rescue(),
+                world.meta().rescued(),
+                world.meta().leader());
+        var removed = new TreeSet<>(world.removed());
+        removed.removeAll(peers);
+        World start = Worlds.world(
+                world.uniquePrefix(),
+                world.nodes(),
+                world.reserves(),
+                meta,
+                world.streams(),
+                world.cuts(),
+                world.attested(),
+                removed);
+
+        walk(start, LostSite.RICH, List.of(), "recover");
+        assertThat(String.join("\n", problems)).isEmpty();
+    }
+
+    /** Whatever a snapshot shows, there is a plan, a question, or a reason with a way out. */
+    @Test
+    void everyRefusalOfAnOddSnapshotHasARemedy() {
+        for (long seed = 1; seed <= 300; seed++) {
+            ClusterSnapshot odd = OddSnapshotsTest.odd(seed);
+            if (Contradiction.in(odd).isEmpty()
+                    && recommend(LostSite.RICH, odd) instanceof PlanResult.Refused refused) {
+                for (Refusal r : refused.reasons()) {
+                    if (r.wayOut().isEmpty()) {
+                        problems.add("seed " + seed + ": " + r.sentence());
+                    }
+                }
+            }
+        }
+        assertThat(String.join("\n", problems)).isEmpty();
+    }
+
+    /** A stream that has not heard of its origin, although that has a leader, gets another leader (2.15.1). */
+    @Test
+    void aStalledMirrorIsResumed() {
+        var copy = new io.stretchc.cluster.status.World.Stream("emea_1", "us_1", "us_2");
+        copy.origins.add(new StreamState.Origin("foo", 0, Duration.ofSeconds(153), null));
+        var world = io.stretchc.cluster.status.World.healthy().with("copy", copy);
+
+        assertThat(recommend(LostSite.RICH, world.look()))
+                .isInstanceOfSatisfying(
+                        Recommendation.Made.class,
+                        made -> assertThat(LostSite.ids(made.plan())).contains("resume-APP-foo"));
+    }
+
+    /** A replica was removed while no other server could take its place; nats-server never adds one later (2.14.10). */
+    @Test
+    void aStreamThatLacksAPeerIsRescaled() {
+        var world = io.stretchc.cluster.status.World.healthy()
+                .with("short", new io.stretchc.cluster.status.World.Stream("emea_1", "us_1"));
+
+        assertThat(recommend(LostSite.RICH, world.look()))
+                .isInstanceOfSatisfying(
+                        Recommendation.Made.class,
+                        made -> assertThat(LostSite.ids(made.plan())).contains("scale-APP-short", "scale-APP-short~2"));
+    }
+
+    /** A site is lost while another one moves: the servers that are to leave still run, and hold the streams. */
+    @Test
+    void aSiteLostDuringAChangeCanBeRecovered() {
+        var world = io.stretchc.cluster.status.World.healthy()
+                .joined("emea_7")
+                .joined("emea_8")
+                .joined("emea_9")
+                .killed("us_1", "us_2", "us_3");
+
+        assertThat(recommend(LostSite.RICH, world.look()))
+                .isInstanceOfSatisfying(
+                        Recommendation.Asked.class,
+                        asked -> assertThat(asked.lost()).isInstanceOf(PlanResult.Planned.class));
+    }
+
+    private void walk(World world, ResolvedTopology topology, List<World> before, String route) {
+        if (before.contains(world)) {
+            problems.add("in a circle: " + route);
+            return;
+        }
+        if (!visited.add(world)) {
+            return;
+        }
+        var path = new ArrayList<>(before);
+        path.add(world);
+        Recommendation recommendation = recommend(topology, AfterRecovery.look(world));
+        if (recommendation instanceof PlanResult.Refused) {
+            recommendation = recommend(topology, AfterRecovery.later(world));
+        }
+        if (recommendation instanceof Recommendation.Made made) {
+            applyAndContinue(world, made.plan(), topology, path, route);
+        } else if (recommendation instanceof Recommendation.Asked asked) {
+            int answers = 0;
+            for (PlanResult answer : List.of(asked.lost(), asked.away())) {
+                if (answer instanceof PlanResult.Planned planned) {
+                    answers++;
+                    applyAndContinue(world, planned.plan(), topology, path, route);
+                }
+            }
+            if (answers == 0) {
+                problems.add("no answer: " + route + " " + asked);
+            }
+        } else if (recommendation instanceof PlanResult.Refused refused && !needsOperator(refused)) {
+            problems.add("refused: " + route + "\n    "
+                    + refused.reasons().stream()
+                            .map(r -> r.reason() + " " + r.sentence() + " " + r.wayOut())
+                            .collect(Collectors.joining("\n    ")));
+        }
+    }
+
+    /** The snapshot in which declared streams report their declared settings: what a world does not show is as declared. */
+    private static ClusterSnapshot withDeclaredSettings(ResolvedTopology topology, ClusterSnapshot s) {
+        return new ClusterSnapshot(
+                s.cluster(),
+                s.domain(),
+                s.servers(),
+                s.meta(),
+                s.streams().stream().map(x -> withDeclaredSettings(topology, x)).toList(),
+                s.gaps());
+    }
+
+    private static StreamState withDeclaredSettings(ResolvedTopology topology, StreamState s) {
+        StreamConfig current = s.config();
+        var config = new StreamConfig(
+                current.replicas(),
+                current.placementCluster(),
+                current.placementTags(),
+                current.subjects(),
+                current.storage(),
+                current.retention(),
+                topology.source().streams().stream()
+                        .filter(d -> d.account().text().equals(s.account())
+                                && d.name().text().equals(s.name()))
+                        .map(d -> StreamRequest.of(d, current.placementTags()))
+                        .findFirst()
+                        .orElse(current.json()));
+        return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.now());
+    }
+
+    /** Returns whether a person must change the topology, or bring back what no server has. */
+    private static boolean needsOperator(PlanResult.Refused refused) {
+        return refused.reasons().stream()
+                .allMatch(r -> r.wayOut().startsWith("Declare what runs")
+                        || r.wayOut().startsWith("Look again in 20 s")
+                        || r.wayOut().contains("apply that plan again")
+                        || r.wayOut().contains("Write this into the topology")
+                        || r.wayOut().startsWith("Wait until")
+                        || r.wayOut().startsWith("Plan again when it is whole"));
+    }
+
+    /** The same world with servers that a later plan can start again: a start gives each process the same next id. */
+    private static World withInitialProcessIds(World world) {
+        List<Node> nodes = world.nodes().values().stream()
+                .map(n -> new Node(
+                        n.name(),
+                        n.site(),
+                        n.version(),
+                        n.tags(),
+                        n.role(),
+                        n.state(),
+                        "N" + n.name(),
+                        n.configLoadTime()))
+                .toList();
+        var byName = new TreeMap<ServerName, Node>();
+        nodes.forEach(n -> byName.put(n.name(), n));
+        return Worlds.world(
+                world.uniquePrefix(),
+                byName,
+                world.reserves(),
+                world.meta(),
+                world.streams(),
+                world.cuts(),
+                world.attested(),
+                world.removed());
+    }
+
+    private static ResolvedTopology about(ResolvedTopology topology, Plan plan) {
+        return plan.scenario().site() == null
+                ? topology
+                : FailureScope.withUndeclared(topology, plan.scenario().site());
+    }
+
+    private void applyAndContinue(World world, Plan plan, ResolvedTopology topology, List<World> path, String route) {
+        List<String> violations =
+                Simulator.prove(World.of(AfterRecovery.look(world), about(topology, plan)), plan).violations().stream()
+                        .map(v -> v.toString())
+                        .toList();
+        if (!violations.isEmpty()) {
+            problems.add("broken: " + route + " > "
+                    + String.join(" ", plan.scenario().words()) + " " + violations);
+            return;
+        }
+        World after;
+        try {
+            after = withInitialProcessIds(AfterRecovery.after(world, plan));
+        } catch (AssertionError e) {
+            problems.add(
+                    "stuck: " + route + " > " + String.join(" ", plan.scenario().words()) + " " + LostSite.ids(plan)
+                            + String.valueOf(e.getMessage()).substring(0, 160));
+            return;
+        }
+        walk(
+                PlannedScenario.counting(after, topology),
+                topology,
+                path,
+                route + " > " + String.join(" ", plan.scenario().words())
+                        + (plan.scenario().word().equals("converge") ? LostSite.ids(plan) : ""));
+    }
+
+    private static Recommendation recommend(ResolvedTopology topology, ClusterSnapshot observed) {
+        ClusterSnapshot snapshot = withDeclaredSettings(topology, observed);
+        var input = new PlanInput(topology, LostSite.SOURCE, snapshot, "sha256:s", null);
+        return new ScenarioSelector(
+                        input,
+                        RecommendationConvergenceTest::proved,
+                        () -> proved(input, LostSite.change(List.of(), List.of())))
+                .find();
+    }
+
+    private static PlanResult proved(PlanInput input, Scenario scenario) {
+        PlanResult result = Planner.plan(input, scenario);
+        return result instanceof PlanResult.Planned planned
+                        && !Simulator.prove(World.of(input.snapshot(), input.topology()), planned.plan())
+                                .holds()
+                ? new PlanResult.Refused(
+                        List.of(new Refusal(Refusal.Reason.TECHNIQUE, "broken " + scenario.words(), "x")))
+                : result;
+    }
+}

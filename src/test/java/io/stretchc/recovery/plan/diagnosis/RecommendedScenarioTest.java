@@ -1,0 +1,279 @@
+package io.stretchc.recovery.plan.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.cluster.snapshot.ServerState.JetStream;
+import io.stretchc.cluster.snapshot.ServerState.Links;
+import io.stretchc.cluster.status.World;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Recommendation;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.SilentServer;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** What is due in each state of a cluster: a scenario, a question with the scenario for each answer, or a reason. */
+class RecommendedScenarioTest {
+    private static final String[] US = {"us_1", "us_2", "us_3"};
+
+    private static String recommend(World world) {
+        return recommend(World.TOPOLOGY, world);
+    }
+
+    private static String recommend(ResolvedTopology topology, World world) {
+        var input = new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:s", null);
+        Recommendation recommendation = new ScenarioSelector(
+                        input, Planner::plan, () -> Planner.plan(input, LostSite.change(List.of(), List.of())))
+                .find();
+        if (recommendation instanceof Recommendation.Made made) {
+            return String.join(" ", made.plan().scenario().words());
+        }
+        if (recommendation instanceof Recommendation.Asked asked) {
+            return "is " + asked.silent() + " lost? " + describe(asked.lost()) + " or " + describe(asked.away());
+        }
+        return recommendation instanceof PlanResult.Refused refused ? describe(refused) : "nothing";
+    }
+
+    private static String describe(PlanResult result) {
+        if (result instanceof PlanResult.Planned planned) {
+            return String.join(" ", planned.plan().scenario().words());
+        }
+        return result instanceof PlanResult.Refused refused
+                ? refused.reasons().get(0).reason().name()
+                : "nothing";
+    }
+
+    @Test
+    void aHealthyClusterNeedsNothing() {
+        assertThat(recommend(World.healthy())).isEqualTo("nothing");
+    }
+
+    @Test
+    void unreachablePeersLeadToTheQuestionWhetherTheyAreLost() {
+        assertThat(recommend(World.healthy().killed(US).leaderless()))
+                .isEqualTo("is us lost? recover --lost us or bridge --lost us");
+        assertThat(recommend(World.healthy().killed("us_1", "us_2", "emea_2").leaderless()))
+                .isEqualTo(
+                        "is emea_2,us_1,us_2 lost? recover --lost emea_2,us_1,us_2 or bridge --lost emea_2,us_1,us_2");
+        assertThat(recommend(
+                        World.healthy().killed("us_1", "us_2", "us_3", "emea_2").leaderless()))
+                .isEqualTo("RESERVES_MISSING");
+        assertThat(recommend(World.healthy().killed(US).rescued(3)))
+                .isEqualTo("is us lost? recover --lost us or return --site us");
+
+        World latest = World.healthy().killed(US).leaderless();
+        List.of("emea_1", "emea_2", "emea_3").forEach(n -> latest.server(n).version = "2.12.15");
+        assertThat(recommend(LostSite.RICH, latest)).isEqualTo("is us lost? recover --lost us or TECHNIQUE");
+    }
+
+    /** Its servers were being replaced by others: both are members. */
+    @Test
+    void undeclaredPeersAreLostTogetherWithTheirSite() {
+        World world = World.healthy().joined("old_1").joined("old_2").joined("old_3");
+
+        List.of("us_1", "us_2", "us_3").forEach(n -> world.server(n).version = "2.15.3");
+        world.killed("emea_1", "emea_2", "emea_3", "old_1", "old_2", "old_3");
+
+        assertThat(recommend(world.rescued(3)))
+                .isEqualTo("is emea,old_1,old_2,old_3 lost? recover --lost emea,old_1,old_2,old_3 or nothing");
+    }
+
+    /** A server that the topology has and that never joined is not lost with a site. */
+    @Test
+    void aServerThatNeverJoinedIsNotCountedAsLost() {
+        ResolvedTopology more = Topologies.resolve(
+                Topologies.STRETCH.replace(
+                        "    arbiters:\n      - { name: emea_4",
+                        "      - { name: emea_9, ports: { client: 4399, cluster: 4398 } }\n    arbiters:\n      - { name: emea_4"));
+
+        assertThat(recommend(more, World.healthy().killed(US).leaderless()))
+                .startsWith("is us lost? recover --lost us ");
+    }
+
+    /** Its servers ran under their next names, which only streams still tell, and the topology has the old ones. */
+    @Test
+    void aRefusedRecoveryAsksForTheGenerationsThatRan() {
+        World world = World.healthy()
+                .with("foo", new World.Stream("emea_1", "us_1.1", "us_2.1"))
+                .killed(US)
+                .leaderless()
+                .counting(6, "emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
+        List.of("emea_1", "emea_2", "emea_3").forEach(n -> world.server(n).version = "2.12.15");
+        var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, world.look(), "sha256:s", null);
+        var selector = new ScenarioSelector(
+                input,
+                (in, scenario) -> new PlanResult.Refused(
+                        List.of(new Refusal(Refusal.Reason.TECHNIQUE, "No stand-in helps.", "Wait."))),
+                () -> new PlanResult.NothingToDo(""));
+
+        assertThat(selector.lost(new SiteName("us")))
+                .isInstanceOfSatisfying(
+                        PlanResult.Refused.class,
+                        refused -> assertThat(refused.reasons())
+                                .singleElement()
+                                .satisfies(
+                                        r -> assertThat(r.wayOut()).contains("`{ name: us_1, generation: 1, ... }`")));
+    }
+
+    @Test
+    void aPartitionOrAnUnclearLeaderIsRefused() {
+        World cut = World.healthy().cutOff(US).leaderless();
+        assertThat(recommend(cut)).isEqualTo("MEMBERS_UNCLEAR");
+        assertThat(LostSite.result(cut, World.TOPOLOGY, new Scenario.Recover(new SiteName("us")), null))
+                .isInstanceOfSatisfying(
+                        PlanResult.Refused.class,
+                        refused -> assertThat(refused.reasons())
+                                .singleElement()
+                                .satisfies(r -> assertThat(r.sentence() + r.wayOut())
+                                        .contains("`us_3` are not lost", "do not force a quorum")));
+        assertThat(recommend(World.healthy().claimedBy("emea_1", "us_1"))).isEqualTo("SPLIT");
+        assertThat(recommend(World.healthy().mute("emea_1").claimedBy("emea_2")))
+                .isEqualTo("MEMBERS_UNCLEAR");
+        assertThat(recommend(World.healthy().leaderless())).isEqualTo("NO_LEADER");
+    }
+
+    @Test
+    void aReplicaAheadOfItsLeaderLeadsToARefill() {
+        World world = World.healthy();
+        world.stream("foo").leader = "us_1";
+        world.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
+        world.stream("foo").behind.add("emea_1");
+
+        assertThat(recommend(world)).isEqualTo("refill");
+    }
+
+    /** 2.14.10: a server was lost, and removed, while the stream moved to others: these never elect a leader. */
+    @Test
+    void aLeaderlessStreamBlocksMovesUnlessItsStorageIsFull() {
+        World world = World.healthy();
+        world.stream("foo").leader = null;
+
+        var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.look(), "sha256:s", null);
+        for (Scenario moving : List.of(new Scenario.Home(), LostSite.change(List.of(), List.of()))) {
+            assertThat(Planner.plan(input, moving))
+                    .isInstanceOfSatisfying(
+                            PlanResult.Refused.class,
+                            refused -> assertThat(refused.reasons())
+                                    .singleElement()
+                                    .satisfies(r -> assertThat(r.sentence())
+                                            .isEqualTo("The stream `foo` of `APP` has no leader."))
+                                    .satisfies(r -> assertThat(r.wayOut())
+                                            .containsSubsequence("look again then", "stretchc explain IV204")));
+        }
+
+        world.server("us_1").storage = 100; // at its limit
+        assertThat(recommend(world)).as("a plan can give it room").isEqualTo("converge");
+    }
+
+    @Test
+    void aRecoveredOrBridgedClusterLeadsToItsFailback() {
+        World arbiter = World.healthy().killed(US).joined("emea_4");
+        arbiter.stream("foo").leader = null;
+        assertThat(recommend(arbiter)).isEqualTo("is us lost? recover --lost us or return --site us");
+        assertThat(recommend(World.healthy().joined("emea_4"))).isEqualTo("return --site us");
+        assertThat(recommend(World.healthy().joined("emea_4").killed("emea_4"))).isEqualTo("converge");
+
+        World relieved = World.healthy().joined("emea_4").killed("emea_4");
+        relieved.server("us_1").tags = List.of("dc:1", "ha:1", "!jetstream");
+        assertThat(recommend(relieved)).as("the plan that ends the maintenance").isEqualTo("converge");
+
+        World away = World.healthy()
+                .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
+                .killed(US)
+                .counting(3, "emea_1", "emea_2", "emea_3");
+        assertThat(recommend(away)).startsWith("restore ");
+
+        away.server("emea_1").settings = "{\"cluster\":{\"routes\":[\"nats://127.0.0.1:4249\"]}}";
+        assertThat(recommend(away)).as("no server has heard of the site").isEqualTo("converge");
+        away.server("emea_2").settings = World.TOPOLOGY.backbone().servers().stream()
+                .map(s -> "\"nats://" + s.route() + '"')
+                .collect(Collectors.joining(",", "{\"cluster\":{\"routes\":[", "]}}"));
+        assertThat(recommend(away)).as("a server has routes to the site").startsWith("restore ");
+    }
+
+    /** A server that was just started is in no group yet, as one that was removed. */
+    @Test
+    void aNonPeerIsReadmittedUnlessItJustStarted() {
+        World world = World.healthy()
+                .with("foo", new World.Stream("emea_1", "us_1", "us_2"))
+                .counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        assertThat(recommend(world)).startsWith("readmit us_3");
+
+        world.server("us_3").links = new Links("2026-01-01T00:00:30Z", List.of(), List.of(), null, null, 0, List.of());
+        assertThat(recommend(world)).isEqualTo("MEMBERS_UNCLEAR");
+    }
+
+    @Test
+    void aRunningStandInLeadsToARestore() {
+        ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH.replace("    preferred_leader: true\n", """
+                preferred_leader: true
+                stand_ins:
+                  - { for: us_1, ports: { client: 4232, cluster: 4252, monitor: 8232 } }
+            """));
+        World world = World.healthy()
+                .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
+                .killed(US)
+                .counting(4, "emea_1", "emea_2", "emea_3", "us_1")
+                .started("us_1");
+        world.server("us_1").tags =
+                topology.backbone().reserves(Role.STAND_IN).get(0).tags();
+
+        assertThat(recommend(topology, world)).startsWith("restore ");
+
+        world.server("us_1").links = new Links("2026-01-01T00:00:30Z", List.of(), List.of(), null, null, 0, List.of());
+        assertThat(recommend(topology, world)).as("it is a member").startsWith("restore ");
+    }
+
+    @Test
+    void aRemovedServerIsReadmittedButADisabledPeerIsRefused() {
+        World out = World.healthy().counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        assertThat(recommend(out)).isEqualTo("readmit us_3");
+        out.server("us_3").jetstream = JetStream.DISABLED;
+        assertThat(recommend(out)).isEqualTo("readmit us_3");
+
+        World full = World.healthy(); // nats-server switches its JetStream off when its disk is full (2.10.27, 2.15.1)
+        full.server("us_2").jetstream = JetStream.DISABLED;
+        full.stream("foo").messages.remove("us_2");
+        assertThat(recommend(full)).isEqualTo("SWITCHED_OFF");
+    }
+
+    @Test
+    void aSingleUnreachableServerLeadsToAQuestionAReplacementOrAFallback() {
+        assertThat(recommend(World.healthy().killed("us_2")))
+                .isEqualTo("is us_2 lost? replace us_2 or return --site us_2");
+        assertThat(recommend(World.healthy().killed("us_2").joined("us_2.1"))).isEqualTo("replace us_2");
+        assertThat(recommend(World.healthy()
+                        .started("us_2.1")
+                        .counting(6, "emea_1", "emea_2", "emea_3", "us_1", "us_2.1", "us_3")))
+                .isEqualTo("TECHNIQUE");
+        assertThat(recommend(SilentServer.TOPOLOGY, World.healthy().killed("us_2")))
+                .isEqualTo("fallback");
+    }
+
+    @Test
+    void misplacedLeadersAndUndeclaredServersLeadToAConverge() {
+        World led = World.healthy();
+        led.stream("foo").leader = "us_1";
+        assertThat(recommend(led)).isEqualTo("converge");
+        assertThat(recommend(World.healthy().claimedBy("us_1"))).isEqualTo("converge");
+        assertThat(recommend(World.healthy().joined("stranger"))).isEqualTo("converge");
+    }
+
+    @Test
+    void anInterruptedUpgradeIsContinued() {
+        World world = World.healthy();
+        world.server("us_1").version = "2.10.29";
+
+        assertThat(recommend(world)).isEqualTo("upgrade --to 2.10.29");
+    }
+}

@@ -1,0 +1,192 @@
+package io.stretchc.recovery.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
+import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
+import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStream;
+import io.stretchc.recovery.steps.StreamAction.RecreateStream;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/** What a plan may not leave behind, each left by a good plan from which a step was taken out. */
+class EndStateCheckTest {
+    private static final SiteName US = new SiteName("us");
+    private static final Scenario RECOVER = new Scenario.Recover(US);
+    private static final Scenario BRIDGE = new Scenario.Bridge(US);
+    private static final Scenario RETURN = new Scenario.Return(US);
+
+    @Test
+    void aReturnThatKeepsTheArbiterViolatesEnd() {
+        assertViolatesEnd(
+                bridged(),
+                without(rejoinPlan(), a -> a instanceof RemovePeer || a instanceof StopServer),
+                RETURN,
+                "arbiter arb_1 is still a member of the meta group");
+    }
+
+    @Test
+    void aReturnThatLeavesARemovedServerRunningViolatesEnd() {
+        assertViolatesEnd(
+                bridged(),
+                without(rejoinPlan(), a -> a instanceof StopServer),
+                RETURN,
+                "arb_1 was removed but still runs, with its JetStream disabled");
+    }
+
+    @Test
+    void aReturnThatDoesNotStartAServerViolatesEnd() {
+        assertViolatesEnd(
+                bridged(),
+                without(rejoinPlan(), a -> a instanceof AwaitStream || starts(a, "us_3")),
+                RETURN,
+                "us_3 is still a member of the meta group, but does not run");
+    }
+
+    @Test
+    void aReturnThatLeavesAStreamUnderReplicatedViolatesEnd() {
+        List<Action> plan = without(rejoinPlan(), a -> a instanceof AwaitStream || starts(a, "us_1"));
+
+        assertViolatesEnd(bridged(), plan, RETURN, "us_1 is still a member");
+        assertViolatesEnd(bridged(), plan, RETURN, "stream foo of account APP does not get 3 current replicas");
+    }
+
+    @Test
+    void aRecoveryThatLeavesTheQuorumLoweredViolatesEnd() {
+        World lost = Worlds.walkthrough("2.15.1").lose("us").world();
+        List<Action> plan = without(
+                ReferencePlans.recover(lost, US).orElseThrow(),
+                a -> a instanceof RemovePeer
+                        || a instanceof MoveStream
+                        || a instanceof AwaitStream
+                        || a instanceof RecreateStream);
+
+        assertViolatesEnd(lost, plan, RECOVER, "is still lowered");
+    }
+
+    @Test
+    void aBridgeThatDoesNotAwaitAMetaLeaderViolatesEnd() {
+        World lost = Worlds.walkthrough("2.10.27").lose("us").world();
+        List<Action> plan = without(ReferencePlans.bridge(lost, US).orElseThrow(), a -> a instanceof AwaitMetaLeader);
+
+        assertViolatesEnd(lost, plan, BRIDGE, "the meta group has no leader");
+    }
+
+    @Test
+    void aBridgeThatRemovesAPeerViolatesEnd() {
+        World lost = Worlds.walkthrough("2.10.27").lose("us").world();
+        var plan = new ArrayList<>(ReferencePlans.bridge(lost, US).orElseThrow());
+        plan.add(new RemovePeer(new ServerName("us_1")));
+
+        assertViolatesEnd(lost, plan, BRIDGE, "us_1 was a member of the meta group, but is no longer");
+    }
+
+    @Test
+    void aBridgeThatCostsAStreamItsQuorumViolatesEnd() {
+        World lost = Worlds.walkthrough("2.10.27").lose("us").world();
+        var plan = new ArrayList<>(ReferencePlans.bridge(lost, US).orElseThrow());
+        plan.add(new StopServer(new ServerName("emea_2"), Role.SERVER));
+
+        assertViolatesEnd(lost, plan, BRIDGE, "accepted writes at the beginning, but does not at the end");
+    }
+
+    @Test
+    void aRestoreThatKeepsTheStandInsViolatesEnd() {
+        World lost = Worlds.walkthrough("2.12.15").lose("us").world();
+        World recovered = worldAfter(lost, ReferencePlans.recover(lost, US).orElseThrow());
+        List<Action> plan = List.of(new TakeCensus(List.of()), new VerifyCluster(null));
+
+        assertViolatesEnd(
+                recovered, plan, new Scenario.Restore(US), "stand-in us_1 is still a member of the meta group");
+    }
+
+    @Test
+    void aLaggingReplicaViolatesEndOnlyIfThePlanChangesItsStream() {
+        World healthy = Worlds.walkthrough("2.10.27").world();
+        List<Action> plan = List.of(new TakeCensus(List.of()), new VerifyCluster(null));
+        var purge = new Scenario.Purge();
+
+        assertThat(Bare.prove(withLaggingReplica(healthy, "us_3"), plan, List.of(), purge)
+                        .violations())
+                .isEmpty();
+        List<Action> moved = List.of(
+                new TakeCensus(List.of()), new MoveStream(new StreamId(Worlds.ACCOUNT, "em2"), List.of("dc:emea")));
+        assertViolatesEnd(
+                withLaggingReplica(healthy, "us_3"),
+                moved,
+                purge,
+                "stream em2 of account APP does not get 3 current replicas");
+    }
+
+    /** The server has not all of em2 yet. */
+    private static World withLaggingReplica(World world, String server) {
+        var streams = new TreeMap<>(world.streams());
+        StreamGroup em2 = Worlds.stream(world, "em2");
+        var copies = new TreeMap<>(em2.copies());
+        copies.put(new ServerName(server), new StreamGroup.Copy(3));
+        streams.put(em2.id(), em2.withPeers(copies, em2.leader(), em2.change()));
+        return world.with(streams);
+    }
+
+    private static void assertViolatesEnd(World start, List<Action> plan, Scenario scenario, String words) {
+        List<Violation> violations =
+                Bare.prove(start, plan, ReferencePlans.losses(start), scenario).violations();
+
+        assertThat(violations)
+                .as("%s", plan)
+                .anyMatch(v -> v.law() == SafetyRule.END
+                        && v.step() == plan.size()
+                        && v.sentence().contains(words));
+    }
+
+    private static List<Action> without(List<Action> plan, Predicate<Action> taken) {
+        return plan.stream().filter(taken.negate()).toList();
+    }
+
+    private static boolean starts(Action action, String server) {
+        return action instanceof StartServer start && start.server().text().equals(server);
+    }
+
+    private static World bridged() {
+        World lost = Worlds.walkthrough("2.10.27").lose("us").world();
+        return worldAfter(lost, ReferencePlans.bridge(lost, US).orElseThrow());
+    }
+
+    private static List<Action> rejoinPlan() {
+        var plan = new ArrayList<Action>();
+        plan.add(new TakeCensus(List.of()));
+        Worlds.names("us_1 us_2 us_3").forEach(s -> plan.add(new StartServer(s, Role.SERVER, US, false)));
+        plan.add(new AwaitMetaLeader());
+        for (StreamGroup s : bridged().streams().values()) {
+            plan.add(new AwaitStream(new StreamId(s.id().account(), s.id().name()), s.replicas(), 0));
+        }
+        plan.add(new MoveMetaLeader(Worlds.names("emea_1 emea_2 emea_3")));
+        plan.add(new RemovePeer(new ServerName("arb_1")));
+        plan.add(new StopServer(new ServerName("arb_1"), Role.ARBITER));
+        plan.add(new VerifyCluster(null));
+        return plan;
+    }
+
+    private static World worldAfter(World world, List<Action> plan) {
+        World now = world;
+        for (Action action : plan) {
+            now = Effects.of(action, now).world();
+        }
+        return now;
+    }
+}

@@ -1,0 +1,126 @@
+package io.stretchc.recovery.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
+import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
+import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
+import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a removed member takes to come back, and for each law about that a plan that breaks it. */
+class ReadmitSafetyTest {
+    private static final ServerName US_1 = new ServerName("us_1");
+    private static final Scenario READMIT = new Scenario.Readmit(List.of(US_1), false);
+    private static final Action START = new StartServer(US_1, Role.SERVER, new SiteName("us"), true);
+    private static final Action RESTART = new RestartServer(new ServerName("emea_2"), Role.SERVER);
+    private static final Action LEAD = new MoveMetaLeader(List.of(new ServerName("emea_2")));
+    private static final Action FOO = new AwaitStream(new StreamId(Worlds.ACCOUNT, "foo"), 3, 0);
+    private static final Action VERIFY = new VerifyCluster(null);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
+    void theShortestReadmissionViolatesNoRule(String version) {
+        assertThat(violationsOf(version, RESTART, LEAD, START, FOO, VERIFY)).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatRemembersTheRemovalRefusesTheName() {
+        assertViolates(SafetyRule.WORKS, 1, "not admitted again under that name", START, FOO, VERIFY);
+        assertViolates(SafetyRule.WORKS, 2, "not admitted again under that name", RESTART, START, FOO, VERIFY);
+        assertViolates(SafetyRule.WORKS, 2, "not admitted again under that name", LEAD, START, FOO, VERIFY);
+    }
+
+    @Test
+    void aReadmissionThatDoesNotStartTheServerViolatesEnd() {
+        assertViolates(SafetyRule.END, 4, "us_1 is not a running member of the meta group", RESTART, LEAD, VERIFY);
+    }
+
+    @Test
+    void removingADeclaredServerViolatesNotOurs() {
+        Action remove = new RemovePeer(new ServerName("us_3"));
+
+        assertThat(violationsOf("2.10.27", RESTART, LEAD, START, FOO, remove, VERIFY))
+                .anyMatch(v -> v.law() == SafetyRule.NOT_OURS && v.step() == 5)
+                .anyMatch(
+                        v -> v.law() == SafetyRule.END && v.sentence().contains("us_3 was a member of the meta group"));
+    }
+
+    @Test
+    void aRestartThatCostsAStreamItsQuorumViolatesRestart() {
+        World degraded = Worlds.on("2.12.15").site("emea", 3).site("us", 3).stream("foo", "live", "emea_1 us_1 us_2")
+                .led("emea_1")
+                .kill("us_1")
+                .world();
+        var plan = List.<Action>of(new TakeCensus(List.of()), new RestartServer(new ServerName("us_2"), Role.SERVER));
+
+        assertThat(Bare.prove(degraded, plan, List.of(), READMIT).violations())
+                .anyMatch(v -> v.law() == SafetyRule.RESTART && v.sentence().contains("foo"));
+    }
+
+    @Test
+    void aRestartThatCostsTheMetaGroupItsQuorumViolatesRestart() {
+        World two = Worlds.on("2.10.27").site("emea", 2).world();
+        var plan = List.<Action>of(new TakeCensus(List.of()), new RestartServer(new ServerName("emea_2"), Role.SERVER));
+
+        assertThat(Bare.prove(two, plan, List.of(), READMIT).violations())
+                .anyMatch(v -> v.law() == SafetyRule.RESTART && v.sentence().contains("meta group"));
+    }
+
+    @Test
+    void anUnconfirmedStreamPeerRemovalViolatesOneChange() {
+        World world = Worlds.on("2.10.27").site("us", 4).stream("foo", "dc:us", "us_1 us_2 us_3")
+                .kill("us_3")
+                .world();
+        ServerName gone = new ServerName("us_3");
+        var plan = List.<Action>of(
+                new TakeCensus(List.of()),
+                new RemoveStreamPeer(new StreamId(Worlds.ACCOUNT, "foo"), gone.peerId(), gone),
+                VERIFY);
+
+        assertThat(Bare.prove(world, plan, List.of(), new Scenario.Purge()).violations())
+                .anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE);
+    }
+
+    private static World removed(String version) {
+        World world = Worlds.on(version).site("emea", 3).site("us", 3).stream("foo", "live", "emea_1 us_1 us_2")
+                .led("emea_1")
+                .kill("us_1")
+                .world();
+        Outcome outcome = Effects.of(new RemovePeer(US_1), world);
+        assertThat(outcome.fine()).isTrue();
+        World after = outcome.world();
+        var foo = Worlds.stream(after, "foo");
+        var copies = new java.util.TreeMap<>(foo.copies());
+        copies.remove(US_1);
+        copies.keySet().removeIf(n -> !n.text().equals("emea_1") && !n.text().equals("us_2"));
+        return after.with(foo.withPeers(copies, foo.leader(), StreamGroup.Change.NONE));
+    }
+
+    private static List<Violation> violationsOf(String version, Action... rest) {
+        var plan = new ArrayList<Action>(List.of(new TakeCensus(List.of())));
+        plan.addAll(Arrays.asList(rest));
+        return Bare.prove(removed(version), plan, List.of(), READMIT).violations();
+    }
+
+    private static void assertViolates(SafetyRule rule, int step, String sentence, Action... rest) {
+        assertThat(violationsOf("2.10.27", rest))
+                .anyMatch(
+                        v -> v.law() == rule && v.step() == step && v.sentence().contains(sentence));
+    }
+}

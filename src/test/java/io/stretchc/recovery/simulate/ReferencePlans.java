@@ -1,0 +1,252 @@
+package io.stretchc.recovery.simulate;
+
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LossEntry.Fate;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ClusterAction.AttestLost;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.CopyStores;
+import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
+import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
+import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
+import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStream;
+import io.stretchc.recovery.steps.StreamAction.RecreateStream;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Plans as the field notes say they must be, per generation, written down by hand. */
+final class ReferencePlans {
+    private final World world;
+    private final SiteName lost;
+    private final SiteName survivingSite;
+    private final List<ServerName> alive;
+    private final List<ServerName> dead;
+    private final List<Action> plan = new ArrayList<>();
+
+    private ReferencePlans(World world, SiteName lost) {
+        this.world = world;
+        this.lost = lost;
+        this.alive = List.copyOf(world.here());
+        this.dead = world.meta().peers().stream()
+                .filter(stream -> !world.here().contains(stream))
+                .toList();
+        this.survivingSite = alive.isEmpty() ? lost : siteOf(alive.get(0));
+    }
+
+    /** None where nobody is left, or a stream fits nowhere. */
+    static Optional<List<Action>> recover(World world, SiteName lost) {
+        return new ReferencePlans(world, lost).recover();
+    }
+
+    static Optional<List<Action>> bridge(World world, SiteName lost) {
+        var builder = new ReferencePlans(world, lost);
+        if (builder.alive.isEmpty() || world.generation() == Generation.KNOWN_PEERS) {
+            return Optional.empty();
+        }
+        builder.addPreamble();
+        if (!world.elects(world.here())) {
+            builder.restoreQuorum();
+        }
+        builder.plan.add(new AwaitMetaLeader());
+        builder.plan.add(new VerifyCluster(lost));
+        return Optional.of(builder.plan);
+    }
+
+    /** What is honest to say of each stream. */
+    static List<LossEntry> losses(World world) {
+        var losses = new ArrayList<LossEntry>();
+        for (StreamGroup stream : world.streams().values()) {
+            var held = new TreeMap<>(stream.copies());
+            held.keySet().retainAll(world.here());
+            long last = held.values().stream().mapToLong(c -> c.last()).max().orElse(0);
+            Fate fate = stream.replicas() == 1
+                    ? held.isEmpty() ? Fate.SINGLE_LOST : Fate.SINGLE_ALIVE
+                    : held.isEmpty()
+                            ? Fate.NONE_ALIVE
+                            : held.size() > stream.replicas() / 2
+                                    ? Fate.MAJORITY_ALIVE
+                                    : held.size() == 1 ? Fate.ONE_COPY_ALIVE : Fate.MINORITY_ALIVE;
+            losses.add(new LossEntry(
+                    stream.id().account(),
+                    stream.id().name(),
+                    fate,
+                    List.copyOf(held.keySet()),
+                    last,
+                    last,
+                    "as seen",
+                    null));
+        }
+        return losses;
+    }
+
+    /** Whether all of a stream is on servers that do not answer, some of which nobody called gone. */
+    private boolean wouldComeBackEmpty(StreamGroup stream) {
+        return stream.copies().keySet().stream().noneMatch(n -> alive.contains(n))
+                && stream.copies().keySet().stream().anyMatch(n -> !siteOf(n).equals(lost));
+    }
+
+    private Optional<List<Action>> recover() {
+        if (alive.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<StreamId, List<String>> moves = new TreeMap<>();
+        boolean lacksQuorum = !world.elects(world.here());
+        for (StreamGroup stream : world.streams().values()) {
+            if (world.here().containsAll(stream.copies().keySet())) {
+                continue;
+            }
+            List<String> tags = findTargetTags(stream);
+            if (tags == null && world.generation() != Generation.KNOWN_PEERS) {
+                return Optional.empty();
+            }
+            lacksQuorum |= !stream.elects(world.here());
+            moves.put(stream.id(), tags == null ? List.of() : tags);
+        }
+        addPreamble();
+        Generation generation = world.generation();
+        boolean standIns = generation == Generation.KNOWN_PEERS && lacksQuorum;
+        if (standIns && world.streams().values().stream().anyMatch(this::wouldComeBackEmpty)) {
+            return Optional.empty();
+        }
+        boolean electing = !world.elects(world.here());
+        if (electing || standIns) {
+            restoreQuorum();
+        }
+        plan.add(new AwaitMetaLeader());
+        if (standIns) {
+            moves.keySet().forEach(id -> await(stream(id)));
+        } else if (generation == Generation.RESCUE) {
+            // what is made anew comes before the removals bring it back empty; an update is answered only after them
+            moves.forEach((id, tags) -> {
+                if (!hasSurvivor(stream(id))) {
+                    move(id, tags);
+                }
+            });
+            dead.forEach(stream -> plan.add(new RemovePeer(stream)));
+            moves.forEach((id, tags) -> {
+                if (hasSurvivor(stream(id))) {
+                    move(id, tags);
+                }
+            });
+        } else {
+            if (generation == Generation.KNOWN_PEERS && moves.values().stream().anyMatch(t -> t.isEmpty())) {
+                return Optional.empty();
+            }
+            moves.forEach(this::move);
+            dead.forEach(stream -> plan.add(new RemovePeer(stream)));
+            removeArbiters();
+        }
+        plan.add(new VerifyCluster(lost));
+        if (!standIns) {
+            plan.add(new MoveMetaLeader(alive));
+        }
+        return Optional.of(plan);
+    }
+
+    private void addPreamble() {
+        plan.add(new TakeCensus(List.of(lost)));
+        plan.add(new AttestLost(lost));
+        plan.add(new CopyStores(alive));
+    }
+
+    private void restoreQuorum() {
+        switch (world.generation()) {
+            case EVERY_VOTE -> startArbiters(votesNeeded());
+            case WHOLE_GROUP -> startArbiters(dead.size());
+            case KNOWN_PEERS ->
+                dead.forEach(stream -> plan.add(new StartServer(stream, Role.STAND_IN, survivingSite, true)));
+            case RESCUE -> plan.add(new RescueQuorum(alive.size()));
+        }
+    }
+
+    /** Arbiters make the group larger when they join, so that in a group of odd size one more must be up. */
+    private int votesNeeded() {
+        int size = world.meta().size();
+        int more = Quorum.of(size) - alive.size();
+        while (alive.size() + more < Quorum.of(size + more)) {
+            more++;
+        }
+        return more;
+    }
+
+    private void startArbiters(int count) {
+        for (int i = 1; i <= count; i++) {
+            plan.add(new StartServer(new ServerName("arb_" + i), Role.ARBITER, survivingSite, true));
+        }
+    }
+
+    private void removeArbiters() {
+        var arbiters = plan.stream()
+                .filter(a -> a.starts() != null)
+                .map(a -> ((StartServer) a).server())
+                .toList();
+        if (!arbiters.isEmpty()) {
+            plan.add(new MoveMetaLeader(alive));
+        }
+        for (ServerName arbiter : arbiters) {
+            plan.add(new RemovePeer(arbiter));
+            plan.add(new StopServer(arbiter, Role.ARBITER));
+        }
+    }
+
+    private void move(StreamId id, List<String> tags) {
+        StreamGroup stream = stream(id);
+        boolean hasSurvivor = hasSurvivor(stream);
+        if (hasSurvivor && tags.equals(stream.tags()) && stream.elects(world.here())) {
+            // an update that changes no tag moves nothing
+            stream.copies().keySet().stream().filter(dead::contains).forEach(n -> {
+                plan.add(Bare.remap(new StreamId(id.account(), id.name()), n));
+                await(stream);
+            });
+            return;
+        }
+        plan.add(
+                hasSurvivor
+                        ? new MoveStream(new StreamId(id.account(), id.name()), tags)
+                        : new RecreateStream(new StreamId(id.account(), id.name()), tags));
+        await(stream);
+    }
+
+    private boolean hasSurvivor(StreamGroup stream) {
+        return stream.copies().keySet().stream().anyMatch(n -> world.here().contains(n));
+    }
+
+    private void await(StreamGroup stream) {
+        plan.add(new AwaitStream(new StreamId(stream.id().account(), stream.id().name()), stream.replicas(), 0));
+    }
+
+    private StreamGroup stream(StreamId id) {
+        return java.util.Objects.requireNonNull(world.streams().get(id));
+    }
+
+    /** Tag of the first site that has servers enough; none if no site has. */
+    private @Nullable List<String> findTargetTags(StreamGroup stream) {
+        var perSite = new TreeMap<SiteName, Integer>();
+        alive.forEach(n -> perSite.merge(siteOf(n), 1, Integer::sum));
+        for (Map.Entry<SiteName, Integer> entry : perSite.entrySet()) {
+            if (entry.getValue() >= stream.replicas()) {
+                return List.of("dc:" + entry.getKey());
+            }
+        }
+        return alive.size() >= stream.replicas() ? List.of("live") : null;
+    }
+
+    private SiteName siteOf(ServerName name) {
+        return java.util.Objects.requireNonNull(
+                java.util.Objects.requireNonNull(world.nodes().get(name)).site());
+    }
+}

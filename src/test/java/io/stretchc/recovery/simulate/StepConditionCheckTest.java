@@ -1,0 +1,203 @@
+package io.stretchc.recovery.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.Altered;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
+import io.stretchc.recovery.steps.MetaCondition.MetaLed;
+import io.stretchc.recovery.steps.ServerCondition.Answering;
+import io.stretchc.recovery.steps.StreamCondition.CopyHeld;
+import io.stretchc.recovery.steps.StreamCondition.StreamLed;
+import io.stretchc.recovery.steps.StreamCondition.StreamOff;
+import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Each of these plans breaks no other law than the one that it is about. */
+class StepConditionCheckTest {
+    private static final PlannedScenario RECOVERY = PlannedScenario.of("recover", "2.10.27");
+    private static final StreamId FOO = new StreamId("APP", "foo");
+    private static final ServerName EMEA_1 = new ServerName("emea_1");
+    private static final ServerName US_1 = new ServerName("us_1");
+
+    @Test
+    void aPreconditionThatNeverHoldsViolatesBefore() {
+        assertOnlyViolates(
+                withPreconditions(RECOVERY, "move-APP-foo", new MetaLed(), new CopyHeld(FOO, EMEA_1, 6)),
+                SafetyRule.BEFORE,
+                "can never begin, because this never becomes true: `emea_1` holds the stream `foo` up to sequence 6");
+    }
+
+    @Test
+    void aPreconditionThatItsOwnStepInvalidatesViolatesBefore() {
+        assertOnlyViolates(
+                withPreconditions(
+                        RECOVERY, "remove-emea_4", new MetaLed(), new MetaCurrent(List.of(new ServerName("emea_4")))),
+                SafetyRule.BEFORE,
+                "can never begin again after an interruption");
+    }
+
+    @Test
+    void thePreconditionsOfASkippedStepAreNotChecked() {
+        assertThat(withPreconditions(RECOVERY, "lead-meta", new CopyHeld(FOO, EMEA_1, 6)))
+                .isEmpty();
+    }
+
+    @Test
+    void aPostconditionThatNeverHoldsViolatesAfter() {
+        assertOnlyViolates(
+                withPostconditions(RECOVERY, "await-APP-foo", new StreamWhole(FOO, 3, 6)),
+                SafetyRule.AFTER,
+                "never ends, because this never becomes true: the stream `foo` has a leader and 3 replicas");
+    }
+
+    @Test
+    void aRemovalWithoutPostconditionsViolatesEffect() {
+        assertOnlyViolates(
+                withPostconditions(RECOVERY, "remove-us_1"),
+                SafetyRule.EFFECT,
+                "nothing shows that the step `Remove us_1 from the meta group` had its effect");
+    }
+
+    @Test
+    void aPostconditionThatAlreadyHoldsViolatesEffect() {
+        assertOnlyViolates(
+                withPostconditions(RECOVERY, "move-APP-foo", new MetaLed()), SafetyRule.EFFECT, "would be skipped");
+    }
+
+    /** For minutes, the meta leader counts a member that was stopped as current. */
+    @Test
+    void aStartConfirmedOnlyByTheMetaLeaderViolatesEffect() {
+        assertOnlyViolates(
+                withPostconditions(
+                        PlannedScenario.of("restore-same-names", "2.12.15"),
+                        "start-us_1",
+                        new MetaCurrent(List.of(US_1))),
+                SafetyRule.EFFECT,
+                "would be skipped");
+    }
+
+    @Test
+    void aMetaLeaderMoveThatAcceptsAnyLeaderViolatesEffect() {
+        assertOnlyViolates(
+                withPostconditions(RECOVERY, "lead-meta", new MetaLed()),
+                SafetyRule.EFFECT,
+                "they also hold if emea_4 leads");
+    }
+
+    @Test
+    void aStreamLeaderMoveThatAcceptsAnyLeaderViolatesEffect() {
+        assertOnlyViolates(
+                withPostconditions(PlannedScenario.of("restore", "2.10.27"), "lead-APP-foo", new MetaLed()),
+                SafetyRule.EFFECT,
+                "they also hold if us_1.1 leads");
+    }
+
+    @Test
+    void awaitingOnlyTheLeaderOfAStreamViolatesEffect() {
+        List<Violation> violations = withPostconditions(
+                RECOVERY, "await-APP-foo", new StreamLed(FOO, Worlds.names("emea_1 emea_2 emea_3 us_1 us_2")));
+
+        assertOnlyViolates(violations, SafetyRule.EFFECT, "would be skipped");
+        assertOnlyViolates(violations, SafetyRule.EFFECT, "they also hold if emea_2 has no message");
+    }
+
+    @Test
+    void awaitingAStreamWithoutItsLeaderViolatesEffect() {
+        assertOnlyViolates(
+                withPostconditions(RECOVERY, "await-APP-foo", new StreamOff(FOO, Worlds.names("us_1 us_2"))),
+                SafetyRule.EFFECT,
+                "they also hold if the stream has no leader");
+    }
+
+    @Test
+    void awaitingAStreamWithoutItsMessagesViolatesEffect() {
+        List<Violation> violations = withPostconditions(RECOVERY, "await-APP-foo", new StreamWhole(FOO, 3, 0));
+
+        assertThat(violations)
+                .singleElement()
+                .satisfies(v -> assertThat(v.sentence()).endsWith("they also hold if all messages are lost"));
+    }
+
+    @Test
+    void aRestoreThatDoesNotCheckMessagesViolatesEffect() {
+        assertOnlyViolates(
+                withPostconditions(
+                        PlannedScenario.of("recover-backup", "2.10.27"),
+                        "restore-APP-usr3",
+                        new StreamWhole(new StreamId("APP", "usr3"), 3, 0)),
+                SafetyRule.EFFECT,
+                "they also hold if all messages are lost");
+    }
+
+    @Test
+    void awaitingOnlySomePeersViolatesEffect() {
+        assertOnlyViolates(
+                withPostconditions(
+                        PlannedScenario.of("return", "2.10.27"),
+                        "await-members",
+                        new MetaLed(),
+                        new MetaCurrent(Worlds.names("emea_1 emea_2 emea_3 emea_4 us_2 us_3"))),
+                SafetyRule.EFFECT,
+                "they also hold if us_1 does not answer");
+    }
+
+    @Test
+    void aCensusThatIgnoresTheLostServersViolatesEffect() {
+        assertOnlyViolates(
+                withPostconditions(RECOVERY, "census", new Answering(Worlds.names("emea_1 emea_2 emea_3"))),
+                SafetyRule.EFFECT,
+                "they also hold if us_1 of site us answers");
+    }
+
+    /** The conditions belong to what makes streams alike, so that one that differs only there is looked at. */
+    @Test
+    void aWrongConditionOnOneOfManyEquivalentStreamsIsFound() {
+        var lost = LostSite.of("2.10.27");
+        for (String name : List.of("foo2", "foo3")) {
+            var stream = new io.stretchc.cluster.status.World.Stream("emea_1", "us_1", "us_2");
+            stream.leader = null;
+            stream.messages.keySet().removeIf(n -> n.startsWith("us"));
+            lost.with(name, stream);
+        }
+        Plan plan = LostSite.planned(
+                LostSite.result(lost, LostSite.RICH, RECOVERY.plan().scenario(), null));
+        var scenario = new PlannedScenario("", World.of(lost.look(), LostSite.RICH), LostSite.RICH, plan);
+
+        assertThat(Simulator.prove(scenario.start(), plan).violations()).isEmpty();
+        assertOnlyViolates(
+                withPostconditions(scenario, "await-APP-foo3", new StreamWhole(new StreamId("APP", "foo3"), 3, 6)),
+                SafetyRule.AFTER,
+                "stream `foo3`");
+    }
+
+    private static List<Violation> withPreconditions(PlannedScenario scenario, String step, Condition... conditions) {
+        return violationsOf(
+                scenario,
+                Altered.steps(
+                        scenario.plan(), s -> s.id().text().equals(step) ? Altered.before(s, List.of(conditions)) : s));
+    }
+
+    private static List<Violation> withPostconditions(PlannedScenario scenario, String step, Condition... conditions) {
+        return violationsOf(
+                scenario,
+                Altered.steps(
+                        scenario.plan(), s -> s.id().text().equals(step) ? Altered.after(s, List.of(conditions)) : s));
+    }
+
+    private static List<Violation> violationsOf(PlannedScenario scenario, Plan altered) {
+        assertThat(altered).isNotEqualTo(scenario.plan());
+        return Simulator.prove(scenario.start(), altered).violations();
+    }
+
+    private static void assertOnlyViolates(List<Violation> violations, SafetyRule rule, String words) {
+        assertThat(violations).extracting(Violation::law).containsOnly(rule);
+        assertThat(violations).anyMatch(v -> v.sentence().contains(words));
+    }
+}
