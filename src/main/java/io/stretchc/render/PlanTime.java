@@ -6,8 +6,8 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import java.util.ArrayList;
 
 /**
@@ -55,7 +55,7 @@ public final class PlanTime {
                 seconds += action.is(AWAITS_LAPSE) ? RESCUE : 1;
             }
             if (action.stream() != null && action.is(WAITS)) {
-                copied += AwaitStream.bytes(step.within());
+                copied += ReplicationTimeout.estimateStreamSize(step.within());
             }
         }
         return "About " + reading(plan) + " min to read. `apply` usually takes less than " + minutes(seconds) + " min"

@@ -27,201 +27,212 @@ import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The action of a step. A kind is a record: its components are what plan files contain, and its methods describe it. Code that judges, shows or carries out steps calls these methods, and never asks for the kind of a step. What differs completely between kinds, the effect in the simulator and the calls to a cluster, is a {@link Visitor}.
+ * What a {@link Step} does. Each kind of action is a record whose components are stored in plan files.
+ *
+ * <p>Most code does not need to know the kind: it asks for {@linkplain #traits() traits}, or calls one of the accessors
+ * below, which return null or an empty list for the kinds that they do not apply to. Code that differs for every kind,
+ * such as the effect in the simulator or the requests to a cluster, implements {@link Visitor}.
  */
 public sealed interface Action permits ClusterAction, Action.OnServer, StreamAction {
-    /** Calls the visitor's method for this kind. */
-    @SuppressWarnings("unchecked") // all methods of a visitor return the same type
-    default <R> R accept(Visitor<R> visitor) {
-        return (R) Visit.accept(Visitor.class, this, visitor);
-    }
+    /** Calls the visitor's method for this kind of action. */
+    <R> R accept(Visitor<R> visitor);
 
-    /** Returns whether this is true of it. */
+    /** Returns the title, such as {@code Remove us_1 from the meta group}. Names in it are not escaped. */
+    String title();
+
+    /** Returns the traits of this action. For some kinds they depend on the components. */
+    Set<Trait> traits();
+
+    /**
+     * Returns the {@code nats} commands with which the operator performs the action, in the order of {@link
+     * ByHand#commands()}. The list is empty if no command can perform it.
+     */
+    List<NatsCommand> commands();
+
+    /** Returns whether the action has the trait. */
     default boolean is(Trait trait) {
-        return traits().all().contains(trait);
+        return traits().contains(trait);
     }
 
-    /** The title: {@code Remove us_1 from the meta group}. Names are unescaped. */
-    default String title() {
-        return Said.Words.title(this);
-    }
-
-    /** The step as part of a sentence. */
+    /** Returns the title in a form that fits into a sentence. */
     default String phrase() {
         return "the step `" + title() + "`";
     }
 
-    /** The commands with which a person does it, in the order of the file; empty when no command can do it. */
-    default List<NatsCommand> commands() {
-        return traits().commands();
-    }
-
-    /** The stream that it is about; null when it is about servers or the whole cluster. */
-    default @Nullable StreamId stream() {
-        return null;
-    }
-
-    /** The streams that copy from the stream of this action, if the action changes their leaders. */
-    default List<StreamId> copyingStreams() {
-        return List.of();
-    }
-
-    /** The settings of its stream that it changes, with their old and new values. */
-    default List<StreamSettingChange> changes() {
-        return List.of();
-    }
-
-    /** The site that it is about, if any. */
-    default @Nullable SiteName site() {
-        return null;
-    }
-
-    /** The role of the server that it is about, if any. */
-    default @Nullable Role role() {
-        return null;
-    }
-
-    /** The server that it changes or removes, if it is about one with a name. */
-    default @Nullable ServerName server() {
-        return null;
-    }
-
-    /** The server that runs after the step, but not before. */
-    default @Nullable ServerName starts() {
-        return is(Trait.STARTS) ? server() : null;
-    }
-
-    /** Returns whether it starts a server whose store must be empty. */
-    default boolean needsEmptyStore() {
-        return false;
-    }
-
-    /** The server that no longer runs after the step. */
-    default @Nullable ServerName stops() {
-        return is(Trait.STOPS) ? server() : null;
-    }
-
-    /** The server that is away for some seconds and comes back with its store. */
-    default @Nullable ServerName restarts() {
-        return is(Trait.RESTARTS) ? server() : null;
-    }
-
-    /** The release that it gives to the server that it restarts, if another one. */
-    default @Nullable ServerVersion installs() {
-        return null;
-    }
-
-    /** The server whose tags it changes. */
-    default @Nullable ServerName retags() {
-        return is(Trait.RETAGS) ? server() : null;
-    }
-
-    /** The servers whose stores it copies. */
-    default List<ServerName> copies() {
-        return List.of();
-    }
-
-    /** The peer that leaves the meta group. */
-    default @Nullable Peer leavesMetaGroup() {
-        return null;
-    }
-
-    /** The servers that it waits for as members of the meta group. */
-    default List<ServerName> awaitedMembers() {
-        return List.of();
-    }
-
-    /** The peer that leaves its stream, for which the meta leader chooses another. */
-    default @Nullable Peer leavesStream() {
-        return null;
-    }
-
-    /** The sites that it treats as lost. */
-    default List<SiteName> lost() {
-        return List.of();
-    }
-
-    /** How its end is recognised if it leaves nothing to observe in the cluster. */
-    default Evidence evidence() {
-        return traits().evidence();
-    }
-
-    /** The servers of which one is to lead after it. */
-    default List<ServerName> preferred() {
-        return List.of();
-    }
-
-    /** The backup that its stream is restored from. */
-    default @Nullable Backup backup() {
-        return null;
-    }
-
-    /** The number of replicas that it waits for, including those that it skips. */
-    default int awaitedReplicas() {
-        return 0;
-    }
-
-    /** The number of replicas that it skips, since their servers do not answer and are replaced next. */
-    default int away() {
-        return 0;
-    }
-
-    /** The action regardless of its stream: what holds of one such step holds of the others. */
-    default Object likeness() {
-        return Visit.likeness(stream(), this, sequence -> sequence);
-    }
-
-    /** The phase: steps of the same phase that are about different streams may run at the same time. */
-    default Phase phase() {
-        return Phase.CLUSTER;
-    }
-
-    /** A hint for when it is not done in time: a sentence with a blank before it, or nothing. */
+    /** Returns advice for a timeout of the step, as sentences with a leading space, or an empty string. */
     default String hint() {
         return "";
     }
 
-    private Traits.Known traits() {
-        return Traits.Known.BY_KIND.get(getClass());
+    /** Returns what proves that the action is complete if its step has no postcondition. */
+    default Evidence evidence() {
+        return Evidence.REPLY;
     }
 
-    /** How the end of a step is recognised that has no condition after it. */
+    /** Returns the phase. Steps of one phase that concern different streams may run concurrently. */
+    default Phase phase() {
+        return Phase.CLUSTER;
+    }
+
+    /**
+     * Returns a value that is equal for two actions if they differ at most in their stream. The simulator uses it to
+     * verify only one of many streams that a plan treats identically.
+     */
+    default Object likeness() {
+        return this;
+    }
+
+    /** Returns the stream that the action concerns, or null if it concerns servers or the entire cluster. */
+    default @Nullable StreamId stream() {
+        return null;
+    }
+
+    /** Returns the mirrors and sourcing streams whose leaders the action replaces. */
+    default List<StreamId> copyingStreams() {
+        return List.of();
+    }
+
+    /** Returns the stream settings that the action changes, with their old and new values. */
+    default List<StreamSettingChange> changes() {
+        return List.of();
+    }
+
+    /** Returns the backup from which the action restores its stream. */
+    default @Nullable Backup backup() {
+        return null;
+    }
+
+    /** Returns the number of replicas of the stream that the action waits for, including the {@link #away()} ones. */
+    default int awaitedReplicas() {
+        return 0;
+    }
+
+    /** Returns the number of replicas that are not awaited, because they are unreachable and are replaced next. */
+    default int away() {
+        return 0;
+    }
+
+    /** Returns the peer that the action removes from its stream. The meta leader chooses the replacement. */
+    default @Nullable Peer leavesStream() {
+        return null;
+    }
+
+    /** Returns the site that the action concerns. */
+    default @Nullable SiteName site() {
+        return null;
+    }
+
+    /** Returns the sites that the action treats as lost. */
+    default List<SiteName> lost() {
+        return List.of();
+    }
+
+    /** Returns the server that the action changes or removes, if it is known by name. */
+    default @Nullable ServerName server() {
+        return null;
+    }
+
+    /** Returns the role of {@link #server()}, for the kinds that record it. */
+    default @Nullable Role role() {
+        return null;
+    }
+
+    /** Returns the server that the action starts. */
+    default @Nullable ServerName starts() {
+        return is(Trait.STARTS) ? server() : null;
+    }
+
+    /** Returns whether the action starts a server whose store must be empty. */
+    default boolean needsEmptyStore() {
+        return false;
+    }
+
+    /** Returns the server that the action stops permanently. */
+    default @Nullable ServerName stops() {
+        return is(Trait.STOPS) ? server() : null;
+    }
+
+    /** Returns the server that the action restarts with its store. */
+    default @Nullable ServerName restarts() {
+        return is(Trait.RESTARTS) ? server() : null;
+    }
+
+    /** Returns the nats-server version that the restarted server runs afterwards, if the action changes it. */
+    default @Nullable ServerVersion installs() {
+        return null;
+    }
+
+    /** Returns the server whose tags the action sets. */
+    default @Nullable ServerName retags() {
+        return is(Trait.RETAGS) ? server() : null;
+    }
+
+    /** Returns the servers whose stores the action copies. */
+    default List<ServerName> copies() {
+        return List.of();
+    }
+
+    /** Returns the peer that the action removes from the meta group. */
+    default @Nullable Peer leavesMetaGroup() {
+        return null;
+    }
+
+    /** Returns the servers that must become current members of the meta group before the action ends. */
+    default List<ServerName> awaitedMembers() {
+        return List.of();
+    }
+
+    /** Returns the servers one of which is to be the leader after the action. */
+    default List<ServerName> preferred() {
+        return List.of();
+    }
+
+    /** What proves that a step without postconditions is complete. */
     enum Evidence {
-        /** A good reply to its call. Such a kind needs a condition after it all the same, or the law {@code EFFECT} refuses it. */
+        /**
+         * A successful reply to the request. A reply alone is not enough: the simulator's rule {@code EFFECT} rejects
+         * such a step unless it has a postcondition.
+         */
         REPLY,
-        /** The consent of a person, given before. */
+        /** The operator's confirmation, given before the run. */
         WORD,
-        /** Copies that were made, or that a person made or declined. */
+        /** Copies of the stores, which the driver or the operator made, or which the operator declined. */
         COPIES,
-        /** The invariants of the cluster. */
+        /** A successful check of the cluster's invariants. */
         INVARIANTS
     }
 
-    /** The phases of steps; that of the cluster is for all that are not about streams. */
+    /** A group of steps that may run concurrently for different streams. */
     enum Phase {
+        /** Steps that do not concern a stream. */
         CLUSTER,
+        /** Steps that create, edit, move or await a stream. */
         MOVE,
+        /** Steps that replace a stream with an empty one. */
         RECREATE,
+        /** Steps that replace a stream with its backup. */
         RESTORE,
+        /** Steps that transfer the leadership of a stream. They come last. */
         LEAD
     }
 
-    /** The kinds of changes to one server, which are made on its host. */
+    /** An action on one server. It is performed on the server's host, so no {@code nats} command can do it. */
     sealed interface OnServer extends Action
             permits StartServer, StopServer, RestartServer, UpgradeServer, RetagServer, ConfigureServer {
         @Override
         ServerName server();
 
         @Override
-        default boolean is(Trait trait) {
-            return trait == Trait.NEEDS_DRIVER || trait == Trait.CHANGES_MEMBERS || Action.super.is(trait);
+        default List<NatsCommand> commands() {
+            return List.of();
         }
     }
 
-    /** A method for each kind of action. */
+    /** One method for each kind of action, so that a new kind does not compile until every visitor handles it. */
     interface Visitor<R> {
         R takeCensus(TakeCensus action);
 

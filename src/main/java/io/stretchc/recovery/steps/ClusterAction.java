@@ -1,13 +1,5 @@
 package io.stretchc.recovery.steps;
 
-import static io.stretchc.recovery.steps.Action.Evidence.COPIES;
-import static io.stretchc.recovery.steps.Action.Evidence.INVARIANTS;
-import static io.stretchc.recovery.steps.Action.Evidence.WORD;
-import static io.stretchc.recovery.steps.NatsCommand.LIST;
-import static io.stretchc.recovery.steps.NatsCommand.REMOVE;
-import static io.stretchc.recovery.steps.NatsCommand.REPORT;
-import static io.stretchc.recovery.steps.NatsCommand.RESCUE;
-import static io.stretchc.recovery.steps.NatsCommand.STEP_DOWN;
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.AWAITS_LAPSE;
 import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
@@ -27,46 +19,147 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Key;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A change of the meta group, or a look at the whole cluster. */
+/** An action that changes the meta group or checks the entire cluster. */
 public sealed interface ClusterAction extends Action {
-    /** Checks which servers answer: one cluster, at most one leader, no server of the lost sites. Changes nothing. */
+    /**
+     * Checks that the reachable servers form one cluster with at most one meta leader, and that no server of a lost site is
+     * among them. Changes nothing.
+     */
     @JsonTypeName("take_census")
-    @Traits({COUNTS_SERVERS, WAITS})
-    @ByCommands({LIST, REPORT})
-    @Said("Count the servers that answer")
     record TakeCensus(
-            @JsonProperty("lost") @Key(mayBeEmpty = true) List<SiteName> lost) implements ClusterAction {}
+            @JsonProperty("lost") @Key(mayBeEmpty = true) List<SiteName> lost) implements ClusterAction {
+        @Override
+        public String title() {
+            return "Count the servers that answer";
+        }
 
-    /** A person attests that a site is gone for good, or fenced: from outside, a partition looks the same. */
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.takeCensus(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(COUNTS_SERVERS, WAITS);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.LIST, NatsCommand.REPORT);
+        }
+    }
+
+    /**
+     * Requires the operator to confirm that a site is permanently lost or fenced. No observation can tell a lost site from a
+     * partitioned one.
+     */
     @JsonTypeName("attest_lost")
-    @Traits(evidence = WORD)
-    @Said("Attest that {site} is dead or fenced")
-    record AttestLost(@JsonProperty("site") SiteName site) implements ClusterAction {}
+    record AttestLost(@JsonProperty("site") SiteName site) implements ClusterAction {
+        @Override
+        public String title() {
+            return "Attest that " + site + " is dead or fenced";
+        }
 
-    /** Copies of the survivors' stores are offered before the quorum is forced. Changes nothing in the cluster. */
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.attestLost(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return Set.of();
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of();
+        }
+
+        @Override
+        public Evidence evidence() {
+            return Evidence.WORD;
+        }
+    }
+
+    /** Offers to copy the stores of the surviving servers before a quorum is forced. Changes nothing in the cluster. */
     @JsonTypeName("copy_stores")
-    @Traits(value = NEEDS_DRIVER, evidence = COPIES)
-    @Said("Copy the stores of {copies}")
-    record CopyStores(@JsonProperty("servers") List<ServerName> copies) implements ClusterAction {}
+    record CopyStores(@JsonProperty("servers") List<ServerName> copies) implements ClusterAction {
+        @Override
+        public String title() {
+            return "Copy the stores of " + Listing.all(copies);
+        }
 
-    /** Waits until one server claims to be the leader of the meta group. */
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.copyStores(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(NEEDS_DRIVER);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of();
+        }
+
+        @Override
+        public Evidence evidence() {
+            return Evidence.COPIES;
+        }
+    }
+
+    /** Waits until exactly one server claims to be the meta leader. */
     @JsonTypeName("await_meta_leader")
-    @Traits({WAITS, CONFIRMS_META_LEADER})
-    @ByCommands(REPORT)
-    @Said("Wait for a meta leader")
-    record AwaitMetaLeader() implements ClusterAction {}
+    record AwaitMetaLeader() implements ClusterAction {
+        @Override
+        public String title() {
+            return "Wait for a meta leader";
+        }
 
-    /** Waits until these servers are current members of the meta group. */
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.awaitMetaLeader(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(WAITS, CONFIRMS_META_LEADER);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.REPORT);
+        }
+    }
+
+    /** Waits until the given servers are current members of the meta group. */
     @JsonTypeName("await_members")
-    @Traits({WAITS, CONFIRMS_META_LEADER})
-    @ByCommands(REPORT)
     record AwaitMembers(@JsonProperty("servers") List<ServerName> awaitedMembers) implements ClusterAction {
         @Override
         public String title() {
             return "Wait until " + awaitedMembers.size() + " servers are current members of the meta group";
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.awaitMembers(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(WAITS, CONFIRMS_META_LEADER);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.REPORT);
         }
 
         @Override
@@ -75,37 +168,109 @@ public sealed interface ClusterAction extends Action {
         }
     }
 
-    /** Waits until no server has a lowered quorum any more: a rescue ends five minutes after the call (2.15). */
+    /** Waits until no server has a lowered quorum. A {@link RescueQuorum} expires five minutes after the request (2.15). */
     @JsonTypeName("await_natural_quorum")
-    @Traits({WAITS, AWAITS_LAPSE})
-    @Said("Wait until the rescue has ended")
-    record AwaitNaturalQuorum() implements ClusterAction {}
+    record AwaitNaturalQuorum() implements ClusterAction {
+        @Override
+        public String title() {
+            return "Wait until the rescue has ended";
+        }
 
-    /** Tells all servers to use a smaller quorum for five minutes ({@code META.RESCUE}, from 2.15 on). */
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.awaitNaturalQuorum(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(WAITS, AWAITS_LAPSE);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of();
+        }
+    }
+
+    /** Makes all servers use a smaller meta quorum for five minutes ({@code META.RESCUE}, since 2.15). */
     @JsonTypeName("rescue_quorum")
-    @Traits({CHANGES_MEMBERS, ADDS_VOTES, LAPSES, FORCES})
-    @ByCommands(RESCUE)
-    @Said("Lower the meta quorum to {quorum} (META.RESCUE)")
-    record RescueQuorum(@JsonProperty("quorum") int quorum) implements ClusterAction {}
+    record RescueQuorum(@JsonProperty("quorum") int quorum) implements ClusterAction {
+        @Override
+        public String title() {
+            return "Lower the meta quorum to " + quorum + " (META.RESCUE)";
+        }
 
-    /** Removes a server from the meta group ({@code SERVER.REMOVE}); up to 2.10.27 its name can never come back by itself. */
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.rescueQuorum(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(CHANGES_MEMBERS, ADDS_VOTES, LAPSES, FORCES);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.RESCUE);
+        }
+    }
+
+    /**
+     * Removes a server from the meta group ({@code SERVER.REMOVE}). Up to 2.10.27, a server with that name never rejoins by
+     * itself.
+     */
     @JsonTypeName("remove_peer")
-    @Traits({EXCLUDES_RETURN, CHANGES_MEMBERS, DISTURBS_LEADERS, CALLED_IN_ANY_CASE, FORCES})
-    @ByCommands(REMOVE)
-    @Said("Remove {server} from the meta group")
     record RemovePeer(@JsonProperty("server") ServerName server) implements ClusterAction {
+        @Override
+        public String title() {
+            return "Remove " + server + " from the meta group";
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.removePeer(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(EXCLUDES_RETURN, CHANGES_MEMBERS, DISTURBS_LEADERS, CALLED_IN_ANY_CASE, FORCES);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.REMOVE);
+        }
+
         @Override
         public Peer leavesMetaGroup() {
             return Peer.of(server);
         }
     }
 
-    /** Removes a member of the meta group with an unknown name, by its peer id ({@code SERVER.REMOVE}). */
+    /** Removes a peer whose name is unknown from the meta group, by its peer id ({@code SERVER.REMOVE}). */
     @JsonTypeName("remove_peer_id")
-    @Traits({EXCLUDES_RETURN, CHANGES_MEMBERS, DISTURBS_LEADERS, CALLED_IN_ANY_CASE, FORCES})
-    @ByCommands(REMOVE)
-    @Said("Remove the nameless peer {peer} from the meta group")
     record RemovePeerId(@JsonProperty("peer") String peer) implements ClusterAction {
+        @Override
+        public String title() {
+            return "Remove the nameless peer " + peer + " from the meta group";
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.removePeerId(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(EXCLUDES_RETURN, CHANGES_MEMBERS, DISTURBS_LEADERS, CALLED_IN_ANY_CASE, FORCES);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.REMOVE);
+        }
+
         @Override
         public Peer leavesMetaGroup() {
             return new Peer(peer, null);
@@ -113,28 +278,62 @@ public sealed interface ClusterAction extends Action {
     }
 
     /**
-     * Makes the meta leader step down until one of these servers leads.
-     *
-     * @param preferred the servers, one of which the request names from 2.11 on; before, the request is repeated, within limits
+     * Makes the meta leader step down until one of the preferred servers leads. Since 2.11 the request names one of them. On
+     * older versions it is repeated a limited number of times.
      */
     @JsonTypeName("move_meta_leader")
-    @Traits(MOVES_LEADER)
-    @ByCommands(STEP_DOWN)
     record MoveMetaLeader(@JsonProperty("preferred") List<ServerName> preferred) implements ClusterAction {
         @Override
         public String title() {
             return "Move the meta leader to " + Listing.any(preferred);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.moveMetaLeader(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(MOVES_LEADER);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.STEP_DOWN);
+        }
     }
 
-    /** Checks the invariants that must hold at the end. Changes nothing. */
+    /**
+     * Checks the invariants that must hold at the end of the plan. Changes nothing.
+     *
+     * @param site the site that is expected to be missing, or null if all sites must be up
+     */
     @JsonTypeName("verify_cluster")
-    @Traits(evidence = INVARIANTS)
-    @ByCommands(REPORT)
     record VerifyCluster(@JsonProperty("without") @Nullable SiteName site) implements ClusterAction {
         @Override
         public String title() {
             return site == null ? "Verify the cluster" : "Verify the cluster without " + site;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.verifyCluster(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return Set.of();
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.REPORT);
+        }
+
+        @Override
+        public Evidence evidence() {
+            return Evidence.INVARIANTS;
         }
     }
 }

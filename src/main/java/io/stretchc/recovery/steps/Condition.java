@@ -6,84 +6,83 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A condition before or after a step, judged from a snapshot alone. */
+/** A precondition or postcondition of a {@link Step}. It is evaluated on a snapshot alone. */
 public sealed interface Condition permits ServerCondition, MetaCondition, StreamCondition, Condition.OfServers {
-    /** Calls the visitor's method for this kind. */
+    /** Calls the visitor's method for this kind of condition. */
     <R> R accept(Visitor<R> visitor);
 
-    /** Returns whether it holds in this snapshot; what the snapshot does not show does not hold. */
+    /** Returns whether the snapshot shows that the condition holds. Missing information counts as not holding. */
     boolean holds(ClusterSnapshot snapshot);
 
-    /** Returns whether it will not hold, however long one waits, unless somebody changes something. */
-    default boolean hopeless(ClusterSnapshot snapshot) {
-        return false;
-    }
+    /** Describes the condition as a sentence without a full stop. */
+    String sentence();
 
-    /** The stream that it is about; null if it is about servers or the meta group. */
-    default @Nullable StreamId stream() {
-        return null;
-    }
-
-    /**
-     * The condition regardless of its stream: what holds of one such condition holds of the others.
-     *
-     * @param ranks gives a sequence the rank that it has among those of its stream
-     */
-    default Object likeness(LongUnaryOperator ranks) {
-        return this;
-    }
-
-    /** Returns whether it depends on the state of the stream. */
-    default boolean concerns(StreamId other) {
-        return other.equals(stream());
-    }
-
-    /** The condition as a sentence without a full stop. */
-    default String sentence() {
-        return Said.Words.sentence(this);
-    }
-
-    /** The same about the servers of which it does not hold in this snapshot, if it holds of others. */
+    /** Like {@link #sentence()}, but names only the servers for which the condition does not hold in the snapshot. */
     default String open(ClusterSnapshot snapshot) {
         return sentence();
     }
 
-    /** The servers that must not answer. */
+    /** Returns whether waiting is pointless, because the condition cannot become true without an intervention. */
+    default boolean hopeless(ClusterSnapshot snapshot) {
+        return false;
+    }
+
+    /** Returns the stream that the condition is about, or null if it is about servers or the meta group. */
+    default @Nullable StreamId stream() {
+        return null;
+    }
+
+    /** Returns whether the state of the given stream affects the condition. */
+    default boolean concerns(StreamId other) {
+        return other.equals(stream());
+    }
+
+    /**
+     * Returns a value that is equal for two conditions if they differ at most in their stream and in sequences of equal
+     * rank. The simulator uses it to verify only one of many streams that a plan treats identically.
+     *
+     * @param rank maps a sequence to its rank among the last sequences of the stream's replicas
+     */
+    default Object likeness(LongUnaryOperator rank) {
+        return this;
+    }
+
+    /** Returns the servers that must be unreachable. */
     default List<ServerName> silent() {
         return List.of();
     }
 
-    /** The servers that must answer. */
+    /** Returns the servers that must be reachable with JetStream enabled. */
     default List<ServerName> answering() {
         return List.of();
     }
 
-    /** Returns whether it holds only while the meta group has no leader. */
+    /** Returns whether the condition holds only while the meta group has no leader. */
     default boolean forbidsLeader() {
         return false;
     }
 
-    /** Returns whether servers must be asked about their configuration, which takes one more request to each. */
+    /** Returns whether the snapshot must include server configurations, which costs one more request to each server. */
     default boolean needsConfigurations() {
         return false;
     }
 
-    /** Returns whether it is about no server, so that it always holds. */
+    /** Returns whether the condition is about an empty list of servers, and so requires nothing. */
     default boolean empty() {
         return false;
     }
 
-    /** Returns whether it is about replicas being current, which changes without any step. */
+    /** Returns whether the condition is about replicas being current, which can change without any step. */
     default boolean isAboutHealth() {
         return false;
     }
 
-    /** Returns whether it prevents messages from being deleted. */
+    /** Returns whether the condition prevents a step from deleting messages. */
     default boolean protectsMessages() {
         return false;
     }
 
-    /** A condition that holds if it holds of each of some servers. */
+    /** A condition that must hold for each server of a list. */
     sealed interface OfServers extends Condition
             permits ServerCondition.Silent,
                     ServerCondition.Running,
@@ -91,31 +90,38 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
                     MetaCondition.MetaSaved,
                     MetaCondition.MetaCurrent,
                     MetaCondition.KnownDead {
-        /** These servers. */
         List<ServerName> servers();
 
-        /** Returns whether it holds of this one. */
+        /** Returns whether the condition holds for one server. */
         boolean holds(ClusterSnapshot snapshot, ServerName server);
 
         @Override
         default boolean holds(ClusterSnapshot snapshot) {
-            return servers().stream().allMatch(n -> holds(snapshot, n));
+            return servers().stream().allMatch(server -> holds(snapshot, server));
+        }
+
+        /** Describes the condition for some of its servers, as a sentence without a full stop. */
+        String describe(List<ServerName> subset);
+
+        @Override
+        default String sentence() {
+            return describe(servers());
+        }
+
+        @Override
+        default String open(ClusterSnapshot snapshot) {
+            return describe(servers().stream()
+                    .filter(server -> !holds(snapshot, server))
+                    .toList());
         }
 
         @Override
         default boolean empty() {
             return servers().isEmpty();
         }
-
-        @Override
-        default String open(ClusterSnapshot snapshot) {
-            List<ServerName> open =
-                    servers().stream().filter(n -> !holds(snapshot, n)).toList();
-            return Said.Words.of(this, servers -> open);
-        }
     }
 
-    /** A method for each kind of condition, so that a new kind does not compile until every visitor handles it. */
+    /** One method for each kind of condition, so that a new kind does not compile until every visitor handles it. */
     interface Visitor<R> {
         R silent(ServerCondition.Silent condition);
 

@@ -1,43 +1,67 @@
 package io.stretchc.recovery.steps;
 
+import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
+import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES;
+import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
+import static io.stretchc.recovery.steps.Trait.RESTARTS;
 import static io.stretchc.recovery.steps.Trait.RETAGS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Gives a running server the configuration that the topology compiles to, with these tags, and makes the server use it.
+ * Deploys the configuration that the topology compiles to, with the given tags, and makes the running server use it.
  *
- * @param tags all tags that it has afterwards: those of the topology, and former ones that streams still need
- * @param restart whether it is restarted with its store; otherwise it reloads, which its release allows for all that changes
+ * @param tags all tags that the server has afterwards: those of the topology, and former ones that streams still need
+ * @param restart whether the server is restarted with its store. If false, its version can reload all changed settings
  */
 @JsonTypeName("configure_server")
-@Traits({RETAGS, CONFIGURES})
 public record ConfigureServer(
         @JsonProperty("server") ServerName server,
         @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags,
         @JsonProperty("restart") boolean restart)
         implements Action.OnServer {
-    /** What stands for the id of a server's process in commands. */
+    /** The placeholder for the server id in the reload command. The id changes at every start, so no plan contains it. */
     public static final String ID = "SERVER_ID";
+
+    /** Returns the manual instructions of a reload step with the server id in place of {@link #ID}. */
+    public static String withId(String byHand, String id) {
+        return byHand.replaceFirst(", where " + ID + " [^`]*`[^`]*`", "").replace(ID, id);
+    }
+
+    /** Returns the manual instructions of a reload step without the reload request, which {@code apply} then sends. */
+    public static String withoutReload(String byHand) {
+        return byHand.replaceFirst("[;,] then `nats request (?s:.*)", "");
+    }
 
     @Override
     public String title() {
         return "Give the server " + server + " its new configuration, by a " + (restart ? "restart" : "reload");
     }
 
-    /** Puts the id of a process into what a person has to do. */
-    public static String withId(String byHand, String id) {
-        return byHand.replaceFirst(", where " + ID + " [^`]*`[^`]*`", "").replace(ID, id);
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+        return visitor.configureServer(this);
     }
 
-    /** What a person has to do who leaves the request to reload to {@code apply}. */
-    public static String withoutReload(String byHand) {
-        return byHand.replaceFirst("[;,] then `nats request (?s:.*)", "");
+    @Override
+    public Set<Trait> traits() {
+        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RETAGS, CONFIGURES);
+        // A reload is never skipped: a server that has reloaded since the plan was made may have read another file.
+        traits.add(restart ? RESTARTS : CALLED_IN_ANY_CASE);
+        return traits;
+    }
+
+    // The public API lists this method as a member of this record.
+    @Override
+    public boolean is(Trait trait) {
+        return traits().contains(trait);
     }
 
     @Override
@@ -45,13 +69,5 @@ public record ConfigureServer(
         return restart
                 ? ""
                 : " If it was told to reload, it has refused the new configuration: its answer, or its log, says why.";
-    }
-
-    /** A server that has reloaded may have read another file than this one, so it is told to in any case. */
-    @Override
-    public boolean is(Trait trait) {
-        return trait == Trait.RESTARTS
-                ? restart
-                : trait == Trait.CALLED_IN_ANY_CASE ? !restart : OnServer.super.is(trait);
     }
 }

@@ -4,22 +4,22 @@ import io.stretchc.language.topology.ServerName;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** Lists names in a sentence, unescaped. */
+/** Joins names for titles and sentences, without escaping them. */
 public final class Listing {
     private Listing() {}
 
-    /** All of these servers. */
+    /** Joins server names with commas, or returns {@code none}. */
     public static String all(Collection<ServerName> names) {
         return names.isEmpty() ? "none" : names.stream().map(ServerName::text).collect(Collectors.joining(", "));
     }
 
-    /** One of these servers. */
+    /** Joins server names with {@code or}. */
     public static String any(Collection<ServerName> names) {
         return names.stream().map(ServerName::text).collect(Collectors.joining(" or "));
     }
 
-    /** Texts, of which only tags may be none. */
-    static String of(Collection<?> all) {
-        return all.isEmpty() ? "no tags" : all.stream().map(Object::toString).collect(Collectors.joining(", "));
+    /** Joins tags with commas, or returns {@code no tags}. */
+    static String tags(Collection<String> tags) {
+        return tags.isEmpty() ? "no tags" : String.join(", ", tags);
     }
 }

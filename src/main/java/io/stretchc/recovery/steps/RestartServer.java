@@ -1,18 +1,33 @@
 package io.stretchc.recovery.steps;
 
+import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
+import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import static io.stretchc.recovery.steps.Trait.RESTARTS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
+import java.util.EnumSet;
+import java.util.Set;
 
-/**
- * Stops a server and starts it again, with its store. What it kept in memory is forgotten, such as removed names.
- */
+/** Restarts a server with its store. The server forgets what it keeps only in memory, such as the removed peers. */
 @JsonTypeName("restart_server")
-@Traits(RESTARTS)
-@Said("Restart the {role} {server}, with its store")
 public record RestartServer(
         @JsonProperty("server") ServerName server,
-        @JsonProperty("role") Role role) implements Action.OnServer {}
+        @JsonProperty("role") Role role) implements Action.OnServer {
+    @Override
+    public String title() {
+        return "Restart the " + role.title() + " " + server + ", with its store";
+    }
+
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+        return visitor.restartServer(this);
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RESTARTS);
+    }
+}

@@ -1,22 +1,39 @@
 package io.stretchc.recovery.steps;
 
+import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
+import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import static io.stretchc.recovery.steps.Trait.RETAGS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Gives a server these tags and no others: its configuration is changed in one line and reloaded. Tags are used for
- * placement at once, and no stream moves because of them (2.10.27, 2.11.17, 2.15.1).
+ * Replaces the tags of a server by changing one line of its configuration and reloading it. The new tags apply to
+ * placements at once, but no existing stream moves because of them (2.10.27, 2.11.17, 2.15.1).
  *
- * @param tags all tags that it has afterwards
+ * @param tags all tags that the server has afterwards
  */
 @JsonTypeName("retag_server")
-@Traits(RETAGS)
-@Said("Give the server {server} the tags {tags}, by a reload")
 public record RetagServer(
         @JsonProperty("server") ServerName server,
-        @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements Action.OnServer {}
+        @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements Action.OnServer {
+    @Override
+    public String title() {
+        return "Give the server " + server + " the tags " + Listing.tags(tags) + ", by a reload";
+    }
+
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+        return visitor.retagServer(this);
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RETAGS);
+    }
+}

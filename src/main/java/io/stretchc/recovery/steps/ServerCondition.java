@@ -3,6 +3,7 @@ package io.stretchc.recovery.steps;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
@@ -10,21 +11,26 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.Key;
 import java.util.List;
+import java.util.function.Predicate;
 
-/** A condition on servers: whether and how they answer. */
+/** A condition on whether servers are reachable, and on what they report about themselves. */
 public sealed interface ServerCondition extends Condition {
-    /** None of these servers answers. */
+    /** None of the servers is reachable. */
     @JsonTypeName("silent")
-    @Said("no answer from {servers}")
     record Silent(@JsonProperty("servers") List<ServerName> servers) implements ServerCondition, Condition.OfServers {
         @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.silent(this);
+        public boolean holds(ClusterSnapshot snapshot, ServerName server) {
+            return snapshot.server(server).isEmpty();
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s, ServerName server) {
-            return s.server(server).isEmpty();
+        public String describe(List<ServerName> subset) {
+            return Messages.text("no answer from %s", subset);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.silent(this);
         }
 
         @Override
@@ -33,34 +39,42 @@ public sealed interface ServerCondition extends Condition {
         }
     }
 
-    /** All of these servers answer, with JetStream on or off. */
+    /** All the servers are reachable members of the cluster, with JetStream enabled or disabled. */
     @JsonTypeName("running")
-    @Said("{servers} [runs|run]")
     record Running(@JsonProperty("servers") List<ServerName> servers) implements ServerCondition, Condition.OfServers {
+        @Override
+        public boolean holds(ClusterSnapshot snapshot, ServerName server) {
+            return isClusterMemberWith(snapshot, server, state -> state.jetstream() != JetStream.UNKNOWN);
+        }
+
+        @Override
+        public String describe(List<ServerName> subset) {
+            return Messages.text("%s [runs|run]", subset);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.running(this);
         }
-
-        @Override
-        public boolean holds(ClusterSnapshot s, ServerName server) {
-            return s.members().stream().anyMatch(m -> m.name().equals(server) && m.jetstream() != JetStream.UNKNOWN);
-        }
     }
 
-    /** All of these servers answer, as members of the cluster, with JetStream on. */
+    /** All the servers are reachable members of the cluster, with JetStream enabled. */
     @JsonTypeName("answering")
-    @Said("{servers} [answers|answer]")
     record Answering(@JsonProperty("servers") List<ServerName> servers)
             implements ServerCondition, Condition.OfServers {
         @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.answering(this);
+        public boolean holds(ClusterSnapshot snapshot, ServerName server) {
+            return isClusterMemberWith(snapshot, server, state -> state.jetstream() == JetStream.ENABLED);
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s, ServerName server) {
-            return s.members().stream().anyMatch(m -> m.name().equals(server) && m.jetstream() == JetStream.ENABLED);
+        public String describe(List<ServerName> subset) {
+            return Messages.text("%s [answers|answer]", subset);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.answering(this);
         }
 
         @Override
@@ -70,49 +84,59 @@ public sealed interface ServerCondition extends Condition {
     }
 
     /**
-     * The server answers, with JetStream on, and its process is not the one that was running when the plan was made. A server has a new id at every start.
+     * The server is reachable with JetStream enabled, and has been restarted since the plan was made.
      *
-     * @param run the id of that process
+     * @param run the server id at the time of planning; a server gets a new id at every start
      */
     @JsonTypeName("restarted")
-    @Said("`{server}` was restarted, and answers")
     record Restarted(
             @JsonProperty("server") ServerName server,
             @JsonProperty("run") @Key(mayBeEmpty = true) String run) implements ServerCondition {
         @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.restarted(this);
+        public boolean holds(ClusterSnapshot snapshot) {
+            return new Answering(List.of(server)).holds(snapshot)
+                    && snapshot.server(server)
+                            .map(state -> !state.now().id().equals(run))
+                            .orElse(false);
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s) {
-            return new Answering(List.of(server)).holds(s)
-                    && s.server(server).map(m -> !m.now().id().equals(run)).orElse(false);
+        public String sentence() {
+            return Messages.text("`%s` was restarted, and answers", server);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.restarted(this);
         }
     }
 
     /**
-     * The server answers, and has read its configuration since the plan was made, at a start or a reload. All releases from
-     * 2.9 on tell when, in VARZ.
+     * The server is reachable and has loaded its configuration since the plan was made, by a start or a reload. All
+     * versions since 2.9 report the load time in VARZ.
      *
-     * @param before when it had read it last, as it told then; empty if it was not asked
+     * @param before the load time that the server reported at the time of planning; empty if it was not asked
      */
     @JsonTypeName("reconfigured")
-    @Said("`{server}` has read its configuration again")
     record Reconfigured(
             @JsonProperty("server") ServerName server,
             @JsonProperty("before") @Key(mayBeEmpty = true) String before) implements ServerCondition {
         @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.reconfigured(this);
+        public boolean holds(ClusterSnapshot snapshot) {
+            return snapshot.server(server)
+                    .map(state -> state.now().configured())
+                    .filter(loadTime -> !loadTime.equals(before))
+                    .isPresent();
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s) {
-            return s.server(server)
-                    .map(m -> m.now().configured())
-                    .filter(c -> !c.equals(before))
-                    .isPresent();
+        public String sentence() {
+            return Messages.text("`%s` has read its configuration again", server);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.reconfigured(this);
         }
 
         @Override
@@ -121,37 +145,38 @@ public sealed interface ServerCondition extends Condition {
         }
     }
 
-    /** The server answers, and runs this release of nats-server. */
+    /** The server is reachable and runs this version of nats-server. */
     @JsonTypeName("runs_release")
-    @Said("`{server}` answers, and runs nats-server {version}")
     record RunsRelease(
             @JsonProperty("server") ServerName server,
             @JsonProperty("version") ServerVersion version) implements ServerCondition {
         @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.runsRelease(this);
+        public boolean holds(ClusterSnapshot snapshot) {
+            return new Running(List.of(server)).holds(snapshot)
+                    && snapshot.server(server)
+                            .map(state -> state.version().equals(version))
+                            .orElse(false);
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s) {
-            return new Running(List.of(server)).holds(s)
-                    && s.server(server).map(m -> m.version().equals(version)).orElse(false);
+        public String sentence() {
+            return Messages.text("`%s` answers, and runs nats-server %s", server, version);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.runsRelease(this);
         }
     }
 
-    /** The server answers with these tags and no others. */
+    /** The server is reachable and has exactly these tags. */
     @JsonTypeName("server_tagged")
     record ServerTagged(
             @JsonProperty("server") ServerName server,
             @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements ServerCondition {
         @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.serverTagged(this);
-        }
-
-        @Override
-        public boolean holds(ClusterSnapshot s) {
-            return s.members().stream().anyMatch(m -> m.name().equals(server) && Tag.same(m.tags(), tags));
+        public boolean holds(ClusterSnapshot snapshot) {
+            return isClusterMemberWith(snapshot, server, state -> Tag.same(state.tags(), tags));
         }
 
         @Override
@@ -159,20 +184,34 @@ public sealed interface ServerCondition extends Condition {
             return Messages.of(server)
                     + (tags.isEmpty() ? " runs without tags" : " runs with the tags " + Messages.all(tags));
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.serverTagged(this);
+        }
     }
 
-    /** The server answers as a member of the cluster, with its JetStream switched off by its removal. */
+    /** The server is a reachable member of the cluster with JetStream disabled, as after its removal from the meta group. */
     @JsonTypeName("switched_off")
-    @Said("`{server}` answers with its JetStream switched off")
     record SwitchedOff(@JsonProperty("server") ServerName server) implements ServerCondition {
+        @Override
+        public boolean holds(ClusterSnapshot snapshot) {
+            return isClusterMemberWith(snapshot, server, state -> state.jetstream() == JetStream.DISABLED);
+        }
+
+        @Override
+        public String sentence() {
+            return Messages.text("`%s` answers with its JetStream switched off", server);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.switchedOff(this);
         }
+    }
 
-        @Override
-        public boolean holds(ClusterSnapshot s) {
-            return s.members().stream().anyMatch(m -> m.name().equals(server) && m.jetstream() == JetStream.DISABLED);
-        }
+    private static boolean isClusterMemberWith(
+            ClusterSnapshot snapshot, ServerName server, Predicate<ServerState> test) {
+        return snapshot.members().stream().anyMatch(state -> state.name().equals(server) && test.test(state));
     }
 }

@@ -1,6 +1,12 @@
 package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
+import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
+import static io.stretchc.recovery.steps.Trait.EMPTIES;
+import static io.stretchc.recovery.steps.Trait.EXCLUDES_RETURN;
+import static io.stretchc.recovery.steps.Trait.FORCES;
+import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_META_LEADER;
+import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import static io.stretchc.recovery.steps.Trait.STARTS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -8,15 +14,16 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import java.util.EnumSet;
+import java.util.Set;
 
 /**
- * Starts a server.
+ * Starts a server that is stopped.
  *
- * @param role the role, which selects the configuration; a stand-in has the name of a lost server
- * @param blank whether its store must be empty before
+ * @param role the role, which selects the configuration file; a stand-in has the name of a lost server
+ * @param blank whether the server must start with an empty store
  */
 @JsonTypeName("start_server")
-@Traits({ADDS_VOTES, STARTS})
 public record StartServer(
         @JsonProperty("server") ServerName server,
         @JsonProperty("role") Role role,
@@ -29,19 +36,37 @@ public record StartServer(
     }
 
     @Override
-    public boolean needsEmptyStore() {
-        return blank;
+    public <R> R accept(Visitor<R> visitor) {
+        return visitor.startServer(this);
     }
 
-    /** A stand-in is the same member as the original that would come back. */
+    @Override
+    public Set<Trait> traits() {
+        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, ADDS_VOTES, STARTS);
+        if (blank) {
+            traits.add(FORCES_WITHOUT_META_LEADER);
+        }
+        if (blank && role == Role.SERVER) {
+            traits.add(EMPTIES);
+        }
+        if (role.votesOnly()) {
+            traits.add(FORCES);
+        }
+        if (role == Role.STAND_IN) {
+            // A stand-in has the peer id of the server that it replaces, so the two can never both run.
+            traits.add(EXCLUDES_RETURN);
+        }
+        return traits;
+    }
+
+    // The public API lists this method as a member of this record.
     @Override
     public boolean is(Trait trait) {
-        return switch (trait) {
-            case EMPTIES -> blank && role == Role.SERVER;
-            case EXCLUDES_RETURN -> role == Role.STAND_IN;
-            case FORCES -> role.votesOnly();
-            case FORCES_WITHOUT_META_LEADER -> blank;
-            default -> OnServer.super.is(trait);
-        };
+        return traits().contains(trait);
+    }
+
+    @Override
+    public boolean needsEmptyStore() {
+        return blank;
     }
 }

@@ -1,11 +1,5 @@
 package io.stretchc.recovery.steps;
 
-import static io.stretchc.recovery.steps.NatsCommand.DELETE;
-import static io.stretchc.recovery.steps.NatsCommand.EDIT;
-import static io.stretchc.recovery.steps.NatsCommand.INFO;
-import static io.stretchc.recovery.steps.NatsCommand.REMOVE;
-import static io.stretchc.recovery.steps.NatsCommand.REQUEST;
-import static io.stretchc.recovery.steps.NatsCommand.STEP_DOWN;
 import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 import static io.stretchc.recovery.steps.Trait.CREATES;
@@ -27,76 +21,145 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A change of one stream, or a wait for it. */
+/** An action that changes one stream or waits for it. */
 public sealed interface StreamAction extends Action {
     @Override
     StreamId stream();
 
-    /** Leaders move last, and a stream that is created anew does not move. */
+    /** Returns the kind of the action together with its components other than the stream. */
+    @Override
+    Object likeness();
+
     @Override
     default Phase phase() {
-        return is(MOVES_LEADER)
-                ? Phase.LEAD
-                : !is(MAKES_ANEW) ? Phase.MOVE : backup() == null ? Phase.RECREATE : Phase.RESTORE;
+        return Phase.MOVE;
     }
 
-    /** Gives a stream another placement, and nothing else ({@code STREAM.UPDATE}). */
+    /** Changes only the placement tags of a stream ({@code STREAM.UPDATE}). */
     @JsonTypeName("move_stream")
-    @Traits({CHANGES_REPLICAS, EXCLUDES_RETURN, DISTURBS_LEADERS, FORCES_WITHOUT_STREAM_QUORUM})
-    @ByCommands(EDIT)
-    @Said("Move {stream} to {tags}")
     record MoveStream(
             StreamId stream,
-            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {}
+            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {
+        @Override
+        public String title() {
+            return "Move " + stream.title() + " to " + Listing.tags(tags);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.moveStream(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(CHANGES_REPLICAS, EXCLUDES_RETURN, DISTURBS_LEADERS, FORCES_WITHOUT_STREAM_QUORUM);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.EDIT);
+        }
+
+        @Override
+        public Object likeness() {
+            return List.of(MoveStream.class, tags);
+        }
+    }
 
     /**
-     * Gives a stream another number of replicas, and nothing else ({@code STREAM.UPDATE}). With fewer, the members that run stay; with more, the meta leader adds servers that have the stream's tags.
+     * Changes only the number of replicas of a stream ({@code STREAM.UPDATE}). Scaling down keeps the replicas that run.
+     * Scaling up makes the meta leader add servers that have the stream's tags.
      */
     @JsonTypeName("scale_stream")
-    @Traits({CHANGES_REPLICAS, KEEPS_LEADER, EXCLUDES_RETURN, DISTURBS_LEADERS, FORCES_WITHOUT_STREAM_QUORUM})
-    @ByCommands(EDIT)
-    @Said("Scale {stream} to {replicas} [replica|replicas]")
     record ScaleStream(
-            StreamId stream, @JsonProperty("replicas") int replicas) implements StreamAction {}
+            StreamId stream, @JsonProperty("replicas") int replicas) implements StreamAction {
+        @Override
+        public String title() {
+            return "Scale " + stream.title() + " to " + Messages.count(replicas, "replica");
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.scaleStream(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(
+                    CHANGES_REPLICAS, KEEPS_LEADER, EXCLUDES_RETURN, DISTURBS_LEADERS, FORCES_WITHOUT_STREAM_QUORUM);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.EDIT);
+        }
+
+        @Override
+        public Object likeness() {
+            return List.of(ScaleStream.class, replicas);
+        }
+    }
 
     /** Creates a stream that the topology declares and the cluster does not have ({@code STREAM.CREATE}). */
     @JsonTypeName("create_stream")
-    @Traits(CREATES)
-    @ByCommands(REQUEST)
-    @Said("Create {stream} at {tags}")
     record CreateStream(
             StreamId stream,
             @JsonProperty("replicas") int replicas,
             @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags)
-            implements StreamAction {}
+            implements StreamAction {
+        @Override
+        public String title() {
+            return "Create " + stream.title() + " at " + Listing.tags(tags);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.createStream(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(CREATES);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.REQUEST);
+        }
+
+        @Override
+        public Object likeness() {
+            return List.of(CreateStream.class, replicas, tags);
+        }
+    }
 
     /**
-     * Gives a stream settings that the topology declares for it ({@code STREAM.UPDATE}). Its placement and its number of replicas
-     * stay. No condition is about these settings, so that the step is always called.
+     * Changes stream settings other than the placement and the number of replicas ({@code STREAM.UPDATE}). No condition
+     * covers these settings, so the step is never skipped.
      *
      * @param settings the fields of the JetStream API that change, such as {@code max_age}
-     * @param changes each value that changes. The old value is a precondition. Plans of older releases have none: their step
-     * takes the new values from the topology
+     * @param changes the old and new value of each setting; the old value is a precondition. Plans of older stretchc versions
+     *     record none, and their step takes the new values from the topology
      */
     @JsonTypeName("edit_stream")
-    @Traits(CALLED_IN_ANY_CASE)
-    @Said("Change {settings} of {stream}")
     record EditStream(
             StreamId stream,
             @JsonProperty("settings") List<String> settings,
             @JsonProperty("changes") @Key(optional = true) List<StreamSettingChange> changes)
             implements StreamAction {
-        /** A step without recorded values. */
+        /** Creates the action without recorded values, as plans of older stretchc versions contain it. */
         public EditStream(StreamId stream, List<String> settings) {
             this(stream, settings, List.of());
         }
 
-        /** The step that makes these changes. */
+        /** Creates the action that makes the given changes. */
         public static EditStream of(StreamId stream, List<StreamSettingChange> changes) {
             List<String> fields = changes.stream()
                     .map(StreamSettingChange::field)
@@ -106,65 +169,101 @@ public sealed interface StreamAction extends Action {
             return new EditStream(stream, fields, changes);
         }
 
-        /** No command if {@code nats stream edit} has no option for one of the changes. */
+        @Override
+        public String title() {
+            return "Change " + String.join(", ", settings) + " of " + stream.title();
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.editStream(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(CALLED_IN_ANY_CASE);
+        }
+
+        /** Returns no command if {@code nats stream edit} lacks an option for one of the changes. */
         @Override
         public List<NatsCommand> commands() {
             if (changes.isEmpty()) {
-                return List.of(REQUEST);
+                return List.of(NatsCommand.REQUEST);
             }
-            return StreamEditOptions.of(changes).isPresent() ? List.of(EDIT) : List.of();
+            return StreamEditOptions.of(changes).isPresent() ? List.of(NatsCommand.EDIT) : List.of();
         }
 
-        /** The old values, as a sentence without a full stop; empty if the step has none. */
+        @Override
+        public Object likeness() {
+            return List.of(EditStream.class, settings, changes);
+        }
+
+        /** Describes the recorded old values as a sentence without a full stop. Returns empty if none are recorded. */
         public Optional<String> precondition() {
-            String values =
+            if (changes.isEmpty()) {
+                return Optional.empty();
+            }
+            String oldValues =
                     changes.stream().map(StreamSettingChange::describeOldValue).collect(Collectors.joining(", "));
-            return changes.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of("in the stream " + Messages.of(stream.path()) + ", " + values);
+            return Optional.of(prefixWithStream(oldValues));
         }
 
-        /** Describes each value of a configuration that is neither the old nor the new one. */
-        public List<String> conflictsIn(String config) {
+        /** Describes each changed setting whose value in the configuration is neither the old nor the new one. */
+        public List<String> conflictsIn(String configJson) {
             return changes.stream()
-                    .flatMap(change -> change.conflictIn(config).stream())
-                    .map(conflict -> "in the stream " + Messages.of(stream.path()) + ", " + conflict)
+                    .flatMap(change -> change.conflictIn(configJson).stream())
+                    .map(this::prefixWithStream)
                     .toList();
+        }
+
+        private String prefixWithStream(String text) {
+            return "in the stream " + Messages.of(stream.path()) + ", " + text;
         }
     }
 
     /**
-     * Waits until a stream has a leader, its replicas, all current, and no fewer messages than were recorded.
+     * Waits until a stream has a leader, all its replicas are current, and it has reached the recorded sequence.
      *
-     * @param away the number of members that do not answer and are still to be replaced: so many replicas are not waited for
+     * @param away the number of replicas that are not awaited, because they are unreachable and are replaced next
      */
     @JsonTypeName("await_stream")
-    @Traits(WAITS)
-    @ByCommands(INFO)
     record AwaitStream(
             StreamId stream,
             @JsonProperty("replicas") int awaitedReplicas,
             @JsonProperty("away") @Key(optional = true) int away)
             implements StreamAction {
-        /** 300 MB took 67 s between sites with a round trip of 84 ms (2.12.15). `apply` waits longer while replicas get messages. */
-        public static final long SLOWEST_BYTES_PER_SECOND = 2_000_000;
+        // REMOVE: ReplicationTimeout.SLOWEST_BYTES_PER_SECOND
+        public static final long SLOWEST_BYTES_PER_SECOND = ReplicationTimeout.SLOWEST_BYTES_PER_SECOND;
 
-        private static final Duration EMPTY = Duration.ofMinutes(1);
-
-        /** The time limit for a stream of so many bytes. */
+        // REMOVE: ReplicationTimeout.forStreamSize
         public static Duration limit(long bytes) {
-            return EMPTY.plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND);
-        }
-
-        /** About how many bytes the stream has that was given this time limit. */
-        public static long bytes(Duration limit) {
-            return limit.minus(EMPTY).toSeconds() * SLOWEST_BYTES_PER_SECOND;
+            return ReplicationTimeout.forStreamSize(bytes);
         }
 
         @Override
         public String title() {
-            return "Wait until " + stream.title() + " is "
-                    + (away == 0 ? "whole" : "current on " + (awaitedReplicas - away) + " of its servers");
+            String state = away == 0 ? "whole" : "current on " + (awaitedReplicas - away) + " of its servers";
+            return "Wait until " + stream.title() + " is " + state;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.awaitStream(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(WAITS);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.INFO);
+        }
+
+        @Override
+        public Object likeness() {
+            return List.of(AwaitStream.class, awaitedReplicas, away);
         }
 
         @Override
@@ -175,24 +274,49 @@ public sealed interface StreamAction extends Action {
         }
     }
 
-    /** Deletes a stream with no copy left, and creates it anew, empty, with its configuration and this placement. */
+    /** Deletes a stream that has no surviving replica, and creates it empty, with its configuration and the given tags. */
     @JsonTypeName("recreate_stream")
-    @Traits({EXCLUDES_RETURN, DISTURBS_LEADERS, MAKES_ANEW, CREATES, FORCES})
-    @ByCommands({INFO, DELETE})
-    @Said("Create {stream} anew, EMPTY, at {tags}")
     record RecreateStream(
             StreamId stream,
-            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {}
+            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {
+        @Override
+        public String title() {
+            return "Create " + stream.title() + " anew, EMPTY, at " + Listing.tags(tags);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.recreateStream(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(EXCLUDES_RETURN, DISTURBS_LEADERS, MAKES_ANEW, CREATES, FORCES);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.INFO, NatsCommand.DELETE);
+        }
+
+        @Override
+        public Object likeness() {
+            return List.of(RecreateStream.class, tags);
+        }
+
+        @Override
+        public Phase phase() {
+            return Phase.RECREATE;
+        }
+    }
 
     /**
-     * Deletes a stream with no copy left, and restores it with its consumers from a backup.
+     * Deletes a stream that has no surviving replica, and restores it with its consumers from a backup.
      *
-     * @param replicas the number of replicas that it gets
-     * @param tags the tags of its placement
+     * @param replicas the number of replicas of the restored stream
+     * @param tags the placement tags of the restored stream
      */
     @JsonTypeName("restore_stream")
-    @Traits({EXCLUDES_RETURN, DISTURBS_LEADERS, MAKES_ANEW, CREATES, FORCES})
-    @ByCommands({INFO, DELETE, NatsCommand.RESTORE})
     record RestoreStream(
             StreamId stream,
             @JsonProperty("replicas") int replicas,
@@ -201,38 +325,84 @@ public sealed interface StreamAction extends Action {
             implements StreamAction {
         @Override
         public String title() {
-            return "Restore " + stream.title() + " from the backup "
-                    + (backup.taken().isEmpty() ? "" : "of " + backup.taken() + " ") + "in " + backup.path() + ", at "
-                    + Listing.of(tags);
+            String taken = backup.taken().isEmpty() ? "" : "of " + backup.taken() + " ";
+            return "Restore " + stream.title() + " from the backup " + taken + "in " + backup.path() + ", at "
+                    + Listing.tags(tags);
         }
 
         @Override
-        public String likeness() {
-            return "restored" + tags + replicas + "," + backup.lastSequence();
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.restoreStream(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(EXCLUDES_RETURN, DISTURBS_LEADERS, MAKES_ANEW, CREATES, FORCES);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.INFO, NatsCommand.DELETE, NatsCommand.RESTORE);
+        }
+
+        /** Every stream has a backup of its own, and only its last sequence affects the simulation. */
+        @Override
+        public Object likeness() {
+            return List.of(RestoreStream.class, replicas, tags, backup.lastSequence());
+        }
+
+        @Override
+        public Phase phase() {
+            return Phase.RESTORE;
         }
     }
 
-    /** Makes a stream's leader step down until one of these servers leads. */
+    /** Makes the leader of a stream step down until one of the preferred servers leads. */
     @JsonTypeName("move_stream_leader")
-    @Traits(MOVES_LEADER)
-    @ByCommands(STEP_DOWN)
     record MoveStreamLeader(
             StreamId stream, @JsonProperty("preferred") List<ServerName> preferred) implements StreamAction {
         @Override
         public String title() {
             return "Move the leader of " + stream.title() + " to " + Listing.any(preferred);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.moveStreamLeader(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(MOVES_LEADER);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.STEP_DOWN);
+        }
+
+        @Override
+        public Object likeness() {
+            return List.of(MoveStreamLeader.class, preferred);
+        }
+
+        @Override
+        public Phase phase() {
+            return Phase.LEAD;
+        }
     }
 
     /**
-     * Removes a peer from a stream and its consumers; the meta leader replaces it by another server with the stream's tags ({@code STREAM.PEER.REMOVE}). With no such server the answer is 503/10075, and nothing changes (2.10.27 to 2.15.1; 2.9.10 removes the peer all the same, and so does 2.12.15 when the meta leader is a peer of the stream).
+     * Removes a peer from a stream and its consumers ({@code STREAM.PEER.REMOVE}). The meta leader replaces the peer with
+     * another server that has the stream's tags.
+     *
+     * <p>If there is no such server, the reply is 503/10075 and nothing changes (2.10.27 to 2.15.1). 2.9.10 removes the peer
+     * regardless, and so does 2.12.15 when the meta leader is a peer of the stream.
      *
      * @param peer the peer id
-     * @param server the name; null when it is unknown
+     * @param server the server name of the peer, or null if it is unknown
      */
     @JsonTypeName("remove_stream_peer")
-    @Traits({EXCLUDES_RETURN, DISTURBS_LEADERS})
-    @ByCommands({REMOVE, INFO})
     record RemoveStreamPeer(
             StreamId stream,
             @JsonProperty("peer") String peer,
@@ -242,8 +412,28 @@ public sealed interface StreamAction extends Action {
             implements StreamAction {
         @Override
         public String title() {
-            return "Give " + stream.title() + " another server instead of "
-                    + (server == null ? "the nameless peer " + peer : server);
+            String removed = server == null ? "the nameless peer " + peer : server.text();
+            return "Give " + stream.title() + " another server instead of " + removed;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.removeStreamPeer(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(EXCLUDES_RETURN, DISTURBS_LEADERS);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.REMOVE, NatsCommand.INFO);
+        }
+
+        @Override
+        public Object likeness() {
+            return List.of(RemoveStreamPeer.class, leavesStream());
         }
 
         @Override
@@ -253,15 +443,14 @@ public sealed interface StreamAction extends Action {
     }
 
     /**
-     * Makes the leaders of the streams that copy from a stream step down, so that the next leaders ask it again. A leader that
-     * still asks the former place of the stream notices only after up to 19 s (2.10.27 to 2.15.3). It leaves nothing to observe in
-     * its own stream.
+     * Makes the leaders of the streams that mirror or source a stream step down, so that their successors reconnect to it. A
+     * leader that still addresses the stream's former servers needs up to 19 s to notice (2.10.27 to 2.15.3). The action
+     * has no observable effect on its own stream.
      *
-     * @param stream the stream that others copy from, or one that is to copy again itself
-     * @param copying the names of the streams that copy, which are in the same account
+     * @param stream the origin stream, or a mirror or sourcing stream that must reconnect itself
+     * @param copying the names of the mirrors and sourcing streams, which are in the account of {@code stream}
      */
     @JsonTypeName("resume_copying")
-    @Traits({DISTURBS_LEADERS, CALLED_IN_ANY_CASE})
     record ResumeCopying(
             StreamId stream, @JsonProperty("copying") List<String> copying) implements StreamAction {
         @Override
@@ -272,8 +461,13 @@ public sealed interface StreamAction extends Action {
         }
 
         @Override
-        public List<StreamId> copyingStreams() {
-            return copying.stream().map(c -> new StreamId(stream.account(), c)).toList();
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.resumeCopying(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(DISTURBS_LEADERS, CALLED_IN_ANY_CASE);
         }
 
         @Override
@@ -281,9 +475,17 @@ public sealed interface StreamAction extends Action {
             return Collections.nCopies(copying.size(), NatsCommand.STEP_DOWN);
         }
 
+        /** The names of the mirrors and sourcing streams do not affect the simulation. */
         @Override
-        public String likeness() {
-            return "resume" + copying.size();
+        public Object likeness() {
+            return List.of(ResumeCopying.class, copying.size());
+        }
+
+        @Override
+        public List<StreamId> copyingStreams() {
+            return copying.stream()
+                    .map(name -> new StreamId(stream.account(), name))
+                    .toList();
         }
     }
 }

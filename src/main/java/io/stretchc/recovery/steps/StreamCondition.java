@@ -15,17 +15,16 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
-/** A condition on one stream. */
+/** A condition on one stream. Except for {@link NothingHeld}, it does not hold if the snapshot lacks the stream. */
 public sealed interface StreamCondition extends Condition {
     @Override
     StreamId stream();
 
+    /** Returns the kind of the condition together with its components other than the stream. */
     @Override
-    default Object likeness(LongUnaryOperator ranks) {
-        return Visit.likeness(stream(), this, ranks);
-    }
+    Object likeness(LongUnaryOperator rank);
 
-    /** Returns whether it holds for this state of the stream. */
+    /** Returns whether the condition holds for the given state of its stream. */
     boolean holds(ClusterSnapshot snapshot, StreamState state);
 
     @Override
@@ -33,55 +32,76 @@ public sealed interface StreamCondition extends Condition {
         return stream().in(snapshot).map(state -> holds(snapshot, state)).orElse(false);
     }
 
-    /** A server that answers holds the stream at least up to this sequence: the quorum must not be forced without it. */
+    /**
+     * The server is reachable, and its replica has reached the sequence. A quorum must not be forced without that replica.
+     */
     @JsonTypeName("copy_held")
-    @Said("`{server}` holds the stream `{stream}` up to sequence {lastSequence}")
     record CopyHeld(
             StreamId stream,
             @JsonProperty("server") ServerName server,
             @JsonProperty("last_sequence") long lastSequence)
             implements StreamCondition {
         @Override
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            return new Answering(List.of(server)).holds(snapshot) && hasReachedSequence(state, server, lastSequence);
+        }
+
+        /** Waiting is pointless if the server is up without the messages, and the stream has no leader that could send them. */
+        @Override
+        public boolean hopeless(ClusterSnapshot snapshot) {
+            boolean isUp = snapshot.server(server)
+                    .filter(state -> state.jetstream() == JetStream.ENABLED)
+                    .isPresent();
+            boolean isLeaderless = stream.in(snapshot)
+                    .map(state -> state.now().leader() == null)
+                    .orElse(true);
+            return isUp && isLeaderless && !holds(snapshot);
+        }
+
+        @Override
+        public String sentence() {
+            return Messages.text("`%s` holds the stream `%s` up to sequence %s", server, stream.name(), lastSequence);
+        }
+
+        @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.copyHeld(this);
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s, StreamState st) {
-            return new Answering(List.of(server)).holds(s)
-                    && st.now().copies().stream()
-                            .anyMatch(c -> c.server().equals(server) && c.lastSequence() >= lastSequence);
-        }
-
-        /** The server answers without these messages, and only a leader could bring them. */
-        @Override
-        public boolean hopeless(ClusterSnapshot s) {
-            return s.server(server)
-                            .filter(m -> m.jetstream() == JetStream.ENABLED)
-                            .isPresent()
-                    && !holds(s)
-                    && stream.in(s).map(st -> st.now().leader() == null).orElse(true);
+        public Object likeness(LongUnaryOperator rank) {
+            return List.of(CopyHeld.class, server, rank.applyAsLong(lastSequence));
         }
     }
 
-    /** No server that answers holds a message of the stream, or ever held one. */
+    /** No reachable server has a message of the stream, or ever had one. All of them must have reported their streams. */
     @JsonTypeName("nothing_held")
-    @Said("no server holds a message of the stream `{stream}`")
     record NothingHeld(StreamId stream) implements StreamCondition {
+        @Override
+        public boolean holds(ClusterSnapshot snapshot) {
+            return snapshot.members().stream().noneMatch(server -> server.jetstream() == JetStream.UNKNOWN)
+                    && stream.in(snapshot).map(state -> holds(snapshot, state)).orElse(true);
+        }
+
+        @Override
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            return state.now().copies().stream()
+                    .allMatch(replica -> replica.messages() == 0 && replica.lastSequence() == 0);
+        }
+
+        @Override
+        public String sentence() {
+            return Messages.text("no server holds a message of the stream `%s`", stream.name());
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.nothingHeld(this);
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s) {
-            return s.members().stream().noneMatch(m -> m.jetstream() == JetStream.UNKNOWN)
-                    && stream.in(s).map(st -> holds(s, st)).orElse(true);
-        }
-
-        @Override
-        public boolean holds(ClusterSnapshot s, StreamState st) {
-            return st.now().copies().stream().allMatch(c -> c.messages() == 0 && c.lastSequence() == 0);
+        public Object likeness(LongUnaryOperator rank) {
+            return List.of(NothingHeld.class);
         }
 
         @Override
@@ -90,53 +110,89 @@ public sealed interface StreamCondition extends Condition {
         }
     }
 
-    /** The stream's configuration asks for these tags and no others. */
+    /** The stream is configured with exactly these placement tags. */
     @JsonTypeName("stream_tagged")
-    @Said("the stream `{stream}` has the placement {tags}")
     record StreamTagged(
             StreamId stream,
             @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamCondition {
+        @Override
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            return Tag.same(state.config().placementTags(), tags);
+        }
+
+        @Override
+        public String sentence() {
+            return Messages.text("the stream `%s` has the placement %s", stream.name(), tags);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamTagged(this);
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s, StreamState st) {
-            return Tag.same(st.config().placementTags(), tags);
+        public Object likeness(LongUnaryOperator rank) {
+            return List.of(StreamTagged.class, tags);
         }
     }
 
-    /** The stream's configuration asks for so many replicas. */
+    /** The stream is configured with this number of replicas. */
     @JsonTypeName("stream_scaled")
-    @Said("the stream `{stream}` is configured with {replicas} [replica|replicas]")
     record StreamScaled(
             StreamId stream, @JsonProperty("replicas") int replicas) implements StreamCondition {
+        @Override
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            return state.config().replicas() == replicas;
+        }
+
+        @Override
+        public String sentence() {
+            return Messages.text("the stream `%s` is configured with %s [replica|replicas]", stream.name(), replicas);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamScaled(this);
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s, StreamState st) {
-            return st.config().replicas() == replicas;
+        public Object likeness(LongUnaryOperator rank) {
+            return List.of(StreamScaled.class, replicas);
         }
     }
 
     /**
-     * The stream has a leader and this many members, all of which answer and keep up with it, and each of them holds it at least up to this sequence. Sequences are compared, not counts: limits and work queues remove messages legitimately. Each durable consumer has a leader, and no replica that is behind: when the others leave, it would start anew.
+     * The stream has a leader and exactly this number of replicas, all of which are reachable, current and have reached the
+     * sequence. Sequences are compared, not message counts, because limits and work queues remove messages legitimately.
+     *
+     * <p>Every durable consumer must also have a leader, all its replicas, and none that lags. A lagging replica would
+     * reset the consumer when the others leave.
      */
     @JsonTypeName("stream_whole")
-    @Said("""
-            the stream `{stream}` has a leader and {replicas} [replica|replicas, all current], up to sequence
-            {lastSequence} or later, and no durable consumer lacks a leader or a current replica""")
     record StreamWhole(
             StreamId stream,
             @JsonProperty("replicas") int replicas,
             @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
         @Override
-        public boolean isAboutHealth() {
-            return true;
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            return state.now().leader() != null
+                    && state.members().size() == replicas
+                    && state.members().stream().allMatch(member -> isCaughtUp(snapshot, state, member, lastSequence))
+                    && areConsumersReplicated(snapshot, state);
+        }
+
+        private boolean areConsumersReplicated(ClusterSnapshot snapshot, StreamState state) {
+            return state.consumers().stream()
+                    .noneMatch(consumer -> consumer.catchingUp(member -> isReachable(snapshot, member))
+                            || consumer.leaderless(member -> isReachable(snapshot, member))
+                            || consumer.lacks(replicas));
+        }
+
+        @Override
+        public String sentence() {
+            return Messages.text("""
+        the stream `%s` has a leader and %s [replica|replicas, all current], up to sequence %s or later,
+        and no durable consumer lacks a leader or a current replica""", stream.name(), replicas, lastSequence);
         }
 
         @Override
@@ -145,31 +201,46 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s, StreamState st) {
-            return st.now().leader() != null
-                    && st.members().size() == replicas
-                    && st.members().stream().allMatch(m -> m.keepsUp() && reached(s, st, m, lastSequence))
-                    && st.consumers().stream()
-                            .noneMatch(c -> c.catchingUp(m -> answers(s, m))
-                                    || c.leaderless(m -> answers(s, m))
-                                    || c.lacks(replicas));
+        public Object likeness(LongUnaryOperator rank) {
+            return List.of(StreamWhole.class, replicas, rank.applyAsLong(lastSequence));
+        }
+
+        @Override
+        public boolean isAboutHealth() {
+            return true;
         }
     }
 
     /**
-     * The stream has a leader and at least so many members that answer; those keep up and hold it at least up to this sequence. This is for a stream with another member that is dead and is replaced next: it cannot be whole before that.
+     * The stream has a leader and at least this number of reachable replicas, all of which are current and have reached the
+     * sequence. Plans use it instead of {@link StreamWhole} while the stream has a dead replica that is replaced next.
      */
     @JsonTypeName("stream_current")
-    @Said("""
-            the stream `{stream}` has a leader, and {members} or more members that answer, all current, up to
-            sequence {lastSequence} or later""")
     record StreamCurrent(
             StreamId stream,
             @JsonProperty("members") int members,
             @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
         @Override
-        public boolean isAboutHealth() {
-            return true;
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            List<Member> reachable = state.members().stream()
+                    .filter(member -> mayRunJetStream(snapshot, member))
+                    .toList();
+            return state.now().leader() != null
+                    && reachable.size() >= members
+                    && reachable.stream().allMatch(member -> isCaughtUp(snapshot, state, member, lastSequence));
+        }
+
+        private static boolean mayRunJetStream(ClusterSnapshot snapshot, Member member) {
+            return snapshot.members().stream()
+                    .anyMatch(
+                            server -> server.peer().equals(member.peer()) && server.jetstream() != JetStream.DISABLED);
+        }
+
+        @Override
+        public String sentence() {
+            return Messages.text("""
+        the stream `%s` has a leader, and %s or more members that answer, all current, up to
+        sequence %s or later""", stream.name(), members, lastSequence);
         }
 
         @Override
@@ -178,51 +249,56 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s, StreamState st) {
-            List<Member> answering = st.members().stream()
-                    .filter(m -> s.members().stream()
-                            .anyMatch(x -> x.peer().equals(m.peer()) && x.jetstream() != JetStream.DISABLED))
-                    .toList();
-            return st.now().leader() != null
-                    && answering.size() >= members
-                    && answering.stream().allMatch(m -> m.keepsUp() && reached(s, st, m, lastSequence));
+        public Object likeness(LongUnaryOperator rank) {
+            return List.of(StreamCurrent.class, members, rank.applyAsLong(lastSequence));
+        }
+
+        @Override
+        public boolean isAboutHealth() {
+            return true;
         }
     }
 
-    /** The stream has members, and none of these servers is one. */
+    /** The peers of the stream are known, and none of the servers is among them. */
     @JsonTypeName("stream_off")
-    @Said("the stream `{stream}` has no replica on {servers}")
     record StreamOff(
             StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
+        @Override
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            return !state.members().isEmpty()
+                    && state.members().stream()
+                            .noneMatch(member -> servers.stream().anyMatch(member::is));
+        }
+
+        @Override
+        public String sentence() {
+            return Messages.text("the stream `%s` has no replica on %s", stream.name(), servers);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamOff(this);
         }
 
         @Override
-        public boolean empty() {
-            return servers.isEmpty();
+        public Object likeness(LongUnaryOperator rank) {
+            return List.of(StreamOff.class, servers);
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s, StreamState st) {
-            return !st.members().isEmpty()
-                    && st.members().stream().noneMatch(m -> servers.stream().anyMatch(m::is));
+        public boolean empty() {
+            return servers.isEmpty();
         }
     }
 
-    /** One of these servers leads the stream. */
+    /** One of the servers leads the stream. */
     @JsonTypeName("stream_led")
     record StreamLed(
             StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
         @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.streamLed(this);
-        }
-
-        @Override
-        public boolean holds(ClusterSnapshot s, StreamState st) {
-            return st.now().leader() != null && servers.contains(st.now().leader());
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            ServerName leader = state.now().leader();
+            return leader != null && servers.contains(leader);
         }
 
         @Override
@@ -230,35 +306,63 @@ public sealed interface StreamCondition extends Condition {
             return "the stream " + Messages.of(stream.name()) + " is led by " + (servers.size() == 1 ? "" : "one of ")
                     + Messages.all(servers);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.streamLed(this);
+        }
+
+        @Override
+        public Object likeness(LongUnaryOperator rank) {
+            return List.of(StreamLed.class, servers);
+        }
     }
 
-    /** The stream has members, and neither these nor those of its consumers include the peer with this id. */
+    /** The peers of the stream are known, and the peer id is neither among them nor among those of a consumer. */
     @JsonTypeName("stream_off_peer")
-    @Said("neither the stream `{stream}` nor a consumer of it counts the peer `{peer}`")
     record StreamOffPeer(
             StreamId stream, @JsonProperty("peer") String peer) implements StreamCondition {
+        @Override
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            Stream<Member> consumerMembers =
+                    state.consumers().stream().flatMap(consumer -> consumer.members().stream());
+            return !state.members().isEmpty()
+                    && Stream.concat(state.members().stream(), consumerMembers)
+                            .noneMatch(member -> member.peer().equals(peer));
+        }
+
+        @Override
+        public String sentence() {
+            return Messages.text(
+                    "neither the stream `%s` nor a consumer of it counts the peer `%s`", stream.name(), peer);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.streamOffPeer(this);
         }
 
         @Override
-        public boolean holds(ClusterSnapshot s, StreamState st) {
-            return !st.members().isEmpty()
-                    && Stream.concat(
-                                    st.members().stream(),
-                                    st.consumers().stream().flatMap(c -> c.members().stream()))
-                            .noneMatch(m -> m.peer().equals(peer));
+        public Object likeness(LongUnaryOperator rank) {
+            return List.of(StreamOffPeer.class, peer);
         }
     }
 
-    private static boolean answers(ClusterSnapshot s, Member m) {
-        return m.name() != null && s.server(m.name()).isPresent();
+    private static boolean isReachable(ClusterSnapshot snapshot, Member member) {
+        return member.name() != null && snapshot.server(member.name()).isPresent();
     }
 
-    private static boolean reached(ClusterSnapshot s, StreamState st, Member m, long lastSequence) {
-        return answers(s, m)
-                && st.now().copies().stream()
-                        .anyMatch(c -> c.server().equals(m.name()) && c.lastSequence() >= lastSequence);
+    /** Returns whether the replica is current, reachable, and has reached the sequence. */
+    private static boolean isCaughtUp(ClusterSnapshot snapshot, StreamState state, Member member, long sequence) {
+        ServerName server = member.name();
+        return server != null
+                && member.keepsUp()
+                && isReachable(snapshot, member)
+                && hasReachedSequence(state, server, sequence);
+    }
+
+    private static boolean hasReachedSequence(StreamState state, ServerName server, long sequence) {
+        return state.now().copies().stream()
+                .anyMatch(replica -> replica.server().equals(server) && replica.lastSequence() >= sequence);
     }
 }

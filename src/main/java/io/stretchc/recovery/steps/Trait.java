@@ -1,61 +1,67 @@
 package io.stretchc.recovery.steps;
 
-/** What may be true of an action. For most kinds it is true of all of them, or of none. */
+/**
+ * A property of an {@link Action}. The planner, the simulator, the executor and the renderers test for traits instead of
+ * testing for the class of an action.
+ */
 public enum Trait {
-    /** It checks which servers answer, and so is repeated in every run. */
+    /** The action checks which servers are reachable, so every run of a plan repeats it. */
     COUNTS_SERVERS,
-    /** It makes no call, and ends when its result is observed. */
+    /** The action sends no request. It ends when its postconditions are observed. */
     WAITS,
-    /** A driver or a person does it on a server's host, since NATS has no request for it. */
+    /** NATS has no request for the action, so a driver or the operator performs it on the server's host. */
     NEEDS_DRIVER,
-    /** Servers that are away could not come back with their data after it. */
+    /** After the action, servers that are unavailable can no longer rejoin with their data. */
     EXCLUDES_RETURN,
-    /** It decides without the servers that do not answer, which may be alive and cut off: it gives the others a quorum, or gives up what only the silent ones hold. */
+    /**
+     * The action overrides unreachable servers, which may be alive but partitioned: it gives the other servers a quorum,
+     * or discards data that only the unreachable ones hold.
+     */
     FORCES,
-    /** It does so while the meta group has no leader. */
+    /** Like {@link #FORCES}, but only while the meta group has no leader. */
     FORCES_WITHOUT_META_LEADER,
-    /** It does so while its stream cannot elect a leader. */
+    /** Like {@link #FORCES}, but only while the action's stream has no quorum. */
     FORCES_WITHOUT_STREAM_QUORUM,
     /** Servers join, leave or restart, or change what they are used for. */
     CHANGES_MEMBERS,
-    /** The meta group has more votes after it, or needs fewer. */
+    /** After the action, the meta group has more votes or needs fewer. */
     ADDS_VOTES,
-    /** Its effect ends by itself after five minutes. */
+    /** The effect of the action expires after five minutes. */
     LAPSES,
-    /** It waits until such an effect has ended. */
+    /** The action waits until the effect of an action with {@link #LAPSES} has expired. */
     AWAITS_LAPSE,
-    /** It ends only when the meta group has a leader. */
+    /** The action ends only when the meta group has a leader. */
     CONFIRMS_META_LEADER,
-    /** It may cause elections that move leaders of streams. */
+    /** The action may cause elections that move stream leaders. */
     DISTURBS_LEADERS,
-    /** It only makes another server the leader of its stream or of the meta group. */
+    /** The action only transfers the leadership of its stream or of the meta group. */
     MOVES_LEADER,
-    /** Its stream keeps its leader, and so the copy of that server. */
+    /** The stream keeps its leader, and therefore the replica on that server. */
     KEEPS_LEADER,
-    /** It deletes its stream and creates it again. */
+    /** The action deletes its stream and creates it again. */
     MAKES_ANEW,
-    /** Its stream gets other members, which must hold everything before the next change. */
+    /** The stream gets other replicas, which must catch up before the next change. */
     CHANGES_REPLICAS,
-    /** Its stream exists after it, whether it did before or not. */
+    /** The stream exists after the action, whether or not it existed before. */
     CREATES,
-    /** Its server runs after it, but not before. */
+    /** The server is stopped before the action and runs after it. */
     STARTS,
-    /** Its server no longer runs after it. */
+    /** The server no longer runs after the action. */
     STOPS,
-    /** Its server is away for some seconds, and comes back with its store. */
+    /** The server is down for some seconds and comes back with its store. */
     RESTARTS,
-    /** Its server gets other tags. */
+    /** The server gets other tags. */
     RETAGS,
-    /** Its server gets the configuration of the topology. */
+    /** The server gets the configuration that the topology compiles to. */
     CONFIGURES,
-    /** What its server has stored is deleted. */
+    /** The server's store is deleted. */
     EMPTIES,
-    /** Servers of any older release can run beside its server after it. */
+    /** After the action, servers of any older version can run beside the action's server. */
     SPARES_OLDER_SERVERS,
     /**
-     * Its call must be made in every run, even if the result seems to hold: no condition shows its effect, or one observation does
-     * not prove it. A member that is not listed can be listed again later (2.12.15), and removing a server that is not a
-     * member changes nothing.
+     * Every run must perform the action, even if its postconditions seem to hold: either no condition shows its effect,
+     * or one observation does not prove it. For example, a meta peer that is not listed can be listed again later
+     * (2.12.15), and removing a server that is not a peer changes nothing.
      */
     CALLED_IN_ANY_CASE
 }

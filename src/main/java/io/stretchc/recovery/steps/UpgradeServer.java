@@ -1,6 +1,9 @@
 package io.stretchc.recovery.steps;
 
+import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
+import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import static io.stretchc.recovery.steps.Trait.RESTARTS;
+import static io.stretchc.recovery.steps.Trait.SPARES_OLDER_SERVERS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -8,17 +11,18 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.Key;
+import java.util.EnumSet;
+import java.util.Set;
 
 /**
- * Stops a server and starts it again with another release of nats-server, and with the same configuration and store.
+ * Restarts a server with another version of nats-server. The server keeps its configuration and its store.
  *
- * @param from the release that it runs before
- * @param to the release that it runs afterwards
- * @param guarded whether its configuration gets {@value #FLAG}: then servers up to 2.12 can run beside one of 2.15, which
- *     otherwise sends them entries that crash them
+ * @param from the version that the server runs before
+ * @param to the version that the server runs afterwards
+ * @param guarded whether the configuration gets {@value #FLAG}. Without that flag, a 2.15 server sends Raft entries that
+ *     crash servers up to 2.12
  */
 @JsonTypeName("upgrade_server")
-@Traits(RESTARTS)
 public record UpgradeServer(
         @JsonProperty("server") ServerName server,
         @JsonProperty("role") Role role,
@@ -26,18 +30,33 @@ public record UpgradeServer(
         @JsonProperty("to") ServerVersion to,
         @JsonProperty("guarded") @Key(optional = true) boolean guarded)
         implements Action.OnServer {
-    /** The setting that keeps servers up to 2.12 alive beside one of 2.15. It needs a restart, to begin and to end. */
+    /** The setting that lets servers up to 2.12 run beside a 2.15 server. Adding or removing it needs a restart. */
     public static final String FLAG = "feature_flags { js_raft_delete_range: false }";
-
-    @Override
-    public boolean is(Trait trait) {
-        return trait == Trait.SPARES_OLDER_SERVERS ? guarded : OnServer.super.is(trait);
-    }
 
     @Override
     public String title() {
         return "Restart the " + role.title() + " " + server + " with nats-server " + to + " instead of " + from
                 + (guarded ? ", and with `js_raft_delete_range` off" : "");
+    }
+
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+        return visitor.upgradeServer(this);
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RESTARTS);
+        if (guarded) {
+            traits.add(SPARES_OLDER_SERVERS);
+        }
+        return traits;
+    }
+
+    // The public API lists this method as a member of this record.
+    @Override
+    public boolean is(Trait trait) {
+        return traits().contains(trait);
     }
 
     @Override
