@@ -2,6 +2,7 @@ package io.stretchc.recovery.steps;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.safety.RestartSafety;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -293,31 +294,22 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /**
-     * The server can be restarted safely: without it, the meta group keeps a quorum, and so does every stream that has a
-     * leader and a replica on the server.
-     *
-     * <p>A stream with one or two replicas is unavailable during the restart in any case. With two replicas, the other one
-     * must be current.
+     * The server can restart without costing the meta group, a stream or a durable consumer its quorum; see {@link
+     * RestartSafety#allowsRestart}.
      */
     @JsonTypeName("majority_without")
     record MajorityWithout(@JsonProperty("server") ServerName server) implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return hasMetaLeader(snapshot)
-                    && countOtherReachableMetaPeers(snapshot) >= snapshot.meta().majority()
-                    && snapshot.streams().stream()
-                            .filter(stream -> stream.on(server))
-                            .filter(stream -> stream.now().leader() != null)
-                            .allMatch(stream -> keeps(snapshot, stream));
+            return RestartSafety.of(snapshot, server).allowsRestart();
         }
 
-        private long countOtherReachableMetaPeers(ClusterSnapshot snapshot) {
-            return snapshot.meta().members().stream()
-                    .filter(member -> !member.is(server))
-                    .filter(member -> snapshot.voters().stream()
-                            .anyMatch(voter -> voter.peer().equals(member.peer())
-                                    && voter.jetstream() == ServerState.JetStream.ENABLED))
-                    .count();
+        @Override
+        public String open(ClusterSnapshot snapshot) {
+            List<String> consumers = RestartSafety.of(snapshot, server).findBlockingConsumers();
+            return consumers.isEmpty()
+                    ? sentence()
+                    : sentence() + ", and so does the consumer " + Messages.of(consumers.get(0));
         }
 
         /**
@@ -325,14 +317,7 @@ public sealed interface MetaCondition extends Condition {
          * other replicas must be reachable and current.
          */
         public boolean keeps(ClusterSnapshot snapshot, StreamState stream) {
-            long otherCurrentReplicas = stream.members().stream()
-                    .filter(member -> member.keepsUp() && !member.is(server))
-                    .filter(member -> snapshot.members().stream()
-                            .anyMatch(reachable -> reachable.peer().equals(member.peer())))
-                    .count();
-            int replicas = stream.members().size();
-            int quorum = replicas / 2 + 1;
-            return otherCurrentReplicas >= Math.min(quorum, replicas - 1);
+            return RestartSafety.of(snapshot, server).hasEnoughCurrentReplicas(stream);
         }
 
         @Override
