@@ -5,15 +5,15 @@ import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.Key;
 
 /**
- * A complete backup of a stream, as a plan describes it.
+ * A complete backup of a stream, as a plan records it.
  *
- * @param path the path of its directory, below the directory given with {@code --backups}, with slashes
- * @param sha256 the hash of its archive, in hexadecimal digits: only what was read when the plan was made is restored
+ * @param path the backup's directory, relative to the one given with {@code --backups}, with slashes
+ * @param sha256 the hexadecimal hash of the archive; only the archive that the planner read may be restored
  * @param taken the time of the backup according to its manifest; empty if unknown
- * @param bytes the size of its archive
+ * @param bytes the size of the archive
  * @param replicas the number of replicas that the stream had
  * @param messages the number of messages when the backup began
- * @param lastSequence the last sequence at that time; messages acknowledged after it are not included
+ * @param lastSequence the last sequence when the backup began; later messages are not included
  */
 public record Backup(
         @JsonProperty("path") String path,
@@ -26,10 +26,10 @@ public record Backup(
         @JsonProperty("replicas") int replicas,
         @JsonProperty("messages") long messages,
         @JsonProperty("last_sequence") long lastSequence) {
-    /** The backup as part of a sentence. */
+    /** Describes the backup as part of a sentence. */
     public String sentence() {
         return "the backup " + (taken.isEmpty() ? "" : "of " + taken + " ") + "in "
-                + io.stretchc.language.diag.Messages.of(path) + ": " + Messages.count(messages, "message")
+                + Messages.of(path) + ": " + Messages.count(messages, "message")
                 + " up to sequence " + lastSequence;
     }
 }

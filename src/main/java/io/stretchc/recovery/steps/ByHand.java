@@ -5,17 +5,17 @@ import io.stretchc.platform.json.Key;
 import java.util.List;
 
 /**
- * How a person does a step.
+ * The instructions for performing a step manually.
  *
- * @param commands command lines for a POSIX shell, with every word quoted; empty when no command can do it
- * @param expect what to see, or what to do when there is no command
+ * @param commands command lines for a POSIX shell, with every word quoted; empty if no command can perform the step
+ * @param expect the result to expect from the commands or, if there are none, what the operator has to do
  */
 public record ByHand(
         @JsonProperty("commands") @Key(mayBeEmpty = true, pattern = "nats( .*)?")
         List<String> commands,
 
         @JsonProperty("expect") @Key(mayBeEmpty = true) String expect) {
-    /** A step that no command does. */
+    /** Creates the instructions for a step that no command can perform. */
     public ByHand(String expect) {
         this(List.of(), expect);
     }

@@ -10,7 +10,9 @@ import static io.stretchc.recovery.steps.Trait.RETAGS;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.Key;
+import io.stretchc.release.ServerFact;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -28,16 +30,21 @@ public record ConfigureServer(
         @JsonProperty("restart") boolean restart)
         implements Action.OnServer {
     /** The placeholder for the server id in the reload command. The id changes at every start, so no plan contains it. */
-    public static final String ID = "SERVER_ID";
+    public static final String ID = ReloadInstructions.SERVER_ID;
 
     /** Returns the manual instructions of a reload step with the server id in place of {@link #ID}. */
-    public static String withId(String byHand, String id) {
-        return byHand.replaceFirst(", where " + ID + " [^`]*`[^`]*`", "").replace(ID, id);
+    public static String withId(String instructions, String serverId) {
+        return ReloadInstructions.withServerId(instructions, serverId);
     }
 
     /** Returns the manual instructions of a reload step without the reload request, which {@code apply} then sends. */
-    public static String withoutReload(String byHand) {
-        return byHand.replaceFirst("[;,] then `nats request (?s:.*)", "");
+    public static String withoutReload(String instructions) {
+        return ReloadInstructions.withoutRequest(instructions);
+    }
+
+    /** Returns whether a server of this version loads the configuration on a request, without a restart or a signal. */
+    public boolean isReloadedByRequest(ServerVersion version) {
+        return !restart && ServerFact.RELOAD_BY_REQUEST.isTrueFor(version);
     }
 
     @Override

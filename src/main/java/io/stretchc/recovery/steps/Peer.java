@@ -5,23 +5,23 @@ import io.stretchc.language.topology.ServerName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a raft group.
+ * A member of a Raft group.
  *
- * @param id the peer id, which servers derive from the name
- * @param name the name; null when it is unknown
+ * @param id the peer id, which nats-server derives from the server name
+ * @param name the server name, or null if it is unknown
  */
 public record Peer(String id, @Nullable ServerName name) {
-    /** Returns whether the meta leader lists the peer. */
-    public boolean listed(ClusterSnapshot seen) {
-        return seen.meta().now().leader() != null && seen.meta().counts(id);
+    /** Returns whether there is a meta leader and it lists this peer. */
+    public boolean listed(ClusterSnapshot snapshot) {
+        return snapshot.meta().now().leader() != null && snapshot.meta().counts(id);
     }
 
-    /** Its name, or its id in brackets. */
+    /** Returns the server name, or the peer id in parentheses if the name is unknown. */
     public String label() {
         return name == null ? "(peer " + id + ")" : name.text();
     }
 
-    /** A peer whose name is known. */
+    /** Returns the peer of the server with this name. */
     public static Peer of(ServerName server) {
         return new Peer(server.peerId(), server);
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the old and new stream values that steps record. */
+/** Compares the old and new stream settings that the steps of a plan record with another plan or with the cluster. */
 public final class RecordedValues {
     private RecordedValues() {}
 
@@ -23,58 +23,67 @@ public final class RecordedValues {
     }
 
     /**
-     * The values that an edit step changes and that the approved one does not.
+     * Returns the changes that an edit step makes and that the approved step does not.
      *
-     * @param approved null if the approved plan has no such step
+     * @param approved the corresponding step of the approved plan, or null if it has none
      */
     public static List<StreamSettingChange> unapproved(Step step, @Nullable Step approved) {
         if (!(step.action() instanceof EditStream edit)) {
             return List.of();
         }
-        return approved != null && approved.action() instanceof EditStream planned
-                ? edit.changes().stream()
-                        .filter(change -> !includes(planned, change))
-                        .toList()
-                : edit.changes();
+        if (approved == null || !(approved.action() instanceof EditStream approvedEdit)) {
+            return edit.changes();
+        }
+        return edit.changes().stream()
+                .filter(change -> !isCoveredBy(approvedEdit, change))
+                .toList();
     }
 
-    private static boolean includes(EditStream planned, StreamSettingChange change) {
-        return planned.changes().isEmpty()
-                ? planned.settings().contains(change.field())
-                : planned.changes().stream().anyMatch(other -> other.setting().equals(change.setting()));
+    private static boolean isCoveredBy(EditStream approved, StreamSettingChange change) {
+        if (approved.changes().isEmpty()) {
+            // Plans of older stretchc versions record only the names of the fields.
+            return approved.settings().contains(change.field());
+        }
+        return approved.changes().stream().anyMatch(other -> other.setting().equals(change.setting()));
     }
 
-    /** Describes each value of a stream that is neither the old nor the new one of these steps, which are all about it. */
-    public static List<String> conflicts(StreamState stream, List<Step> steps, ClusterSnapshot seen) {
+    /**
+     * Describes each setting of a stream whose current value is neither the old nor the new one that the steps record.
+     *
+     * @param steps the steps of the plan that concern this stream
+     */
+    public static List<String> conflicts(StreamState stream, List<Step> steps, ClusterSnapshot snapshot) {
         var conflicts = new ArrayList<String>();
         for (Step step : steps) {
             if (step.action() instanceof EditStream edit) {
                 conflicts.addAll(edit.conflictsIn(stream.config().json()));
             }
         }
-        String name = StreamId.of(stream).path();
-        unexpected(StreamScaled.class, steps, seen)
+        String path = StreamId.of(stream).path();
+        findContradictedPrecondition(StreamScaled.class, steps, snapshot)
                 .ifPresent(old -> conflicts.add(Messages.text(
                         "in the stream `%s`, `replicas` is `%s`, but the plan changes it from `%s`",
-                        name, stream.config().replicas(), old.replicas())));
-        unexpected(StreamTagged.class, steps, seen)
+                        path, stream.config().replicas(), old.replicas())));
+        findContradictedPrecondition(StreamTagged.class, steps, snapshot)
                 .ifPresent(old -> conflicts.add(Messages.text(
                         "in the stream `%s`, `placement.tags` is %s, but the plan changes it from %s",
-                        name, stream.config().placementTags(), old.tags())));
+                        path, stream.config().placementTags(), old.tags())));
         return conflicts;
     }
 
-    /** The first old value of a kind, if the stream has neither that nor a value that one of the steps gives it. */
-    private static <T extends Condition> Optional<T> unexpected(Class<T> kind, List<Step> steps, ClusterSnapshot seen) {
-        boolean known = steps.stream()
+    /** Returns the first precondition of a kind, if no precondition or postcondition of that kind holds. */
+    private static <T extends Condition> Optional<T> findContradictedPrecondition(
+            Class<T> kind, List<Step> steps, ClusterSnapshot snapshot) {
+        boolean hasRecordedValue = steps.stream()
                 .flatMap(step -> Stream.concat(step.before().stream(), step.after().stream()))
-                .anyMatch(condition -> kind.isInstance(condition) && condition.holds(seen));
-        return known
-                ? Optional.empty()
-                : steps.stream()
-                        .flatMap(step -> step.before().stream())
-                        .filter(kind::isInstance)
-                        .map(kind::cast)
-                        .findFirst();
+                .anyMatch(condition -> kind.isInstance(condition) && condition.holds(snapshot));
+        if (hasRecordedValue) {
+            return Optional.empty();
+        }
+        return steps.stream()
+                .flatMap(step -> step.before().stream())
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .findFirst();
     }
 }

@@ -6,119 +6,136 @@ import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
- * What {@code apply} does besides the steps of a plan, where a cluster stays in a state that it does not leave by itself. A plan
- * names those that its steps may need.
+ * An intervention that {@code apply} may make besides the steps of a plan, when the cluster is stuck in a state that it
+ * does not leave by itself. A plan announces the repairs that its steps may need. The executor's {@code RepairRule}s
+ * decide when one is made.
  */
-@SuppressWarnings("ImmutableEnumChecker") // the predicates have no state
 public enum Repair {
-    /** Some servers had not learned the subject on which the leader takes answers, until they started again (2.10.27). */
+    /**
+     * Restarts a server that is reachable but does not become current. Until a restart, some servers did not learn the
+     * subject on which the leader receives replies (2.10.27).
+     */
     START_AGAIN(
-            30,
+            Duration.ofSeconds(30),
             "a server answers, but does not become a current member",
             "it is started once more",
-            "start a server once more",
-            a -> a.starts() != null || a.restarts() != null),
-    /** Beside servers of 2.14.10, a leader of 2.15.3 sent nothing more to a replica that was restarted. */
+            "start a server once more"),
+    /**
+     * Elects another stream leader when a replica makes no progress. In a cluster with 2.14.10 servers, a 2.15.3 leader
+     * stopped sending to a restarted replica.
+     */
     LEAD_ANEW(
-            5,
+            Duration.ofSeconds(5),
             "a replica gets no more messages from its leader",
             "another server leads the stream",
-            "elect a leader again",
-            a -> a.restarts() != null),
-    /** The meta leader adds no replica by itself if one was removed before it knew of a server for it (2.12.15). */
+            "elect a leader again"),
+    /**
+     * Scales a stream down to its peers and back up. The meta leader does not replace a replica that was removed before it
+     * knew of a suitable server (2.12.15).
+     */
     REFILL(
-            15,
+            Duration.ofSeconds(15),
             "a stream lacks replicas, and no server takes the free place",
             "it is scaled to its members, and back",
-            "scale a stream or consumer, and back",
-            a -> a.awaitedReplicas() > 0),
+            "scale a stream or consumer, and back"),
     /**
-     * The meta leader knows a later election of the group than its members do, and no new member comes until they have had
-     * as many: all former members lost their disks, one of them a second time (2.15.3).
+     * Forces elections in a group whose Raft term is lower than the one that the meta leader knows. The group gets no new
+     * peer until its term has caught up. This happened after all former peers had lost their disks, one of them twice
+     * (2.15.3).
      */
     ELECT_ANEW(
-            5,
+            Duration.ofSeconds(5),
             "the meta leader refuses the leader of a stream or consumer",
             "it is elected again",
-            "elect a leader again",
-            a -> a.awaitedReplicas() > 0),
+            "elect a leader again"),
     /**
-     * The leader of a stream that moves hands over before its new members have learned of each other. They count only votes of
-     * former members, and keep the one that could win from standing for minutes (2.12.15).
+     * Sends the configuration of a leaderless stream again, which tells its peers about each other. The leader of a moving
+     * stream can hand over before the new peers know each other. They then count only the votes of former peers, and for
+     * minutes keep the one that could win from standing for election (2.12.15).
      */
     TELL_MEMBERS(
-            10,
+            Duration.ofSeconds(10),
             "enough members of a stream answer, and none leads it",
             "its settings are sent once more, which tells them who its members are",
-            "send the settings of a stream again",
-            a -> a.awaitedReplicas() > 0),
-    /** A leader far away always sees the new members some entries behind, and keeps the former ones for that. */
+            "send the settings of a stream again"),
+    /**
+     * Transfers the leadership of a moving stream to one of its new peers. A distant leader always sees the new peers some
+     * entries behind, and therefore never drops the former ones.
+     */
     LEAD_ELSEWHERE(
-            5,
+            Duration.ofSeconds(5),
             "former members stay in the groups of a stream",
             "one of the new members leads it",
-            "elect a leader again",
-            a -> a.awaitedReplicas() > 0),
-    /** The members of a consumer that moved count former ones again if all of them are killed soon after (2.14.10). */
+            "elect a leader again"),
+    /**
+     * Scales a consumer down to one replica and back up. The peers of a consumer that has moved count the former peers
+     * again if all of them are killed soon after the move (2.14.10).
+     */
     LEAD_CONSUMER(
-            30,
+            Duration.ofSeconds(30),
             "enough members of a consumer answer, and none leads it, or it lacks replicas",
             "it is scaled to one replica, and back",
-            "scale a stream or consumer, and back",
-            a -> a.awaitedReplicas() > 0),
-    /** A removed server that runs on is a member again after 53 to 301 s (2.15.1). */
-    REMOVE_AGAIN(
-            0,
-            "a removed server is a member again",
-            "it is removed again",
-            "remove a server again",
-            a -> a.leavesMetaGroup() != null),
-    /** A rescue lasts five minutes, on each server separately (2.15). */
+            "scale a stream or consumer, and back"),
+    /** Removes a server again. A removed server that keeps running rejoins the meta group after 53 to 301 s (2.15.1). */
+    REMOVE_AGAIN(Duration.ZERO, "a removed server is a member again", "it is removed again", "remove a server again"),
+    /** Requests another rescue. A rescue expires after five minutes, on each server separately (2.15). */
     RESCUE_AGAIN(
-            2, "the rescue ends too soon", "another one is requested", "request another rescue", a -> a.is(LAPSES)),
-    /** The winner of an election is random. */
+            Duration.ofSeconds(2), "the rescue ends too soon", "another one is requested", "request another rescue"),
+    /** Repeats a leader transfer that a later election has undone. The winner of an election is random. */
     LEAD_AGAIN(
-            10,
+            Duration.ofSeconds(10),
             "an election has undone the move of a leader",
             "it is repeated",
-            "elect a leader again",
-            a -> a.is(MOVES_LEADER));
+            "elect a leader again");
 
-    private final Duration after;
-    private final String state;
-    private final String mended;
-    private final String does;
-    private final Predicate<Action> needed;
+    private final Duration delay;
+    private final String symptom;
+    private final String remedy;
+    private final String announcement;
 
-    Repair(int seconds, String state, String mended, String does, Predicate<Action> needed) {
-        after = Duration.ofSeconds(seconds);
-        this.state = state;
-        this.mended = mended;
-        this.does = does;
-        this.needed = needed;
+    Repair(Duration delay, String symptom, String remedy, String announcement) {
+        this.delay = delay;
+        this.symptom = symptom;
+        this.remedy = remedy;
+        this.announcement = announcement;
     }
 
-    /** How long the state must last. */
-    public Duration after() {
-        return after;
-    }
-
-    /** What was observed, and what is done. */
-    public String note() {
-        return state + ": " + mended;
-    }
-
-    /** A sentence that says what may be done besides these steps; empty if nothing may. */
+    /** Returns the warning of a plan that lists the repairs that its steps may need, or empty if they need none. */
     public static Optional<String> announced(Collection<Step> steps) {
-        return Arrays.stream(values())
-                .filter(r -> steps.stream().anyMatch(s -> r.needed.test(s.action())))
-                .map(r -> r.does)
+        List<String> announcements = Arrays.stream(values())
+                .filter(repair -> steps.stream().anyMatch(step -> repair.mayBeNeededBy(step.action())))
+                .map(repair -> repair.announcement)
                 .distinct()
-                .reduce((a, b) -> a + "; " + b)
-                .map(all -> "Where the cluster stands still, `apply` may do more than these steps: " + all + ".");
+                .toList();
+        if (announcements.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("Where the cluster stands still, `apply` may do more than these steps: "
+                + String.join("; ", announcements) + ".");
+    }
+
+    /** Returns how long the symptom must last before the repair is made. */
+    public Duration after() {
+        return delay;
+    }
+
+    /** Describes the symptom and the remedy, for the journal and the operator. */
+    public String note() {
+        return symptom + ": " + remedy;
+    }
+
+    private boolean mayBeNeededBy(Action action) {
+        return switch (this) {
+            case START_AGAIN -> action.starts() != null || action.restarts() != null;
+            case LEAD_ANEW -> action.restarts() != null;
+            case REFILL, ELECT_ANEW, TELL_MEMBERS, LEAD_ELSEWHERE, LEAD_CONSUMER -> action.awaitedReplicas() > 0;
+            case REMOVE_AGAIN -> action.leavesMetaGroup() != null;
+            case RESCUE_AGAIN -> action.is(LAPSES);
+            case LEAD_AGAIN -> action.is(MOVES_LEADER);
+        };
     }
 }

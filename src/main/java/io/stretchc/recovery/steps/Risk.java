@@ -2,15 +2,15 @@ package io.stretchc.recovery.steps;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** The effect that a step can have on clients of the cluster. */
+/** The effect that a step can have on clients, from the least to the most severe. */
 public enum Risk {
-    /** Nothing that a client notices. */
+    /** Clients do not notice the step. */
     @JsonProperty("safe")
     SAFE,
-    /** An election or a move: a stream may not answer for some seconds. */
+    /** The step causes an election or a move, so a stream may be unavailable for some seconds. */
     @JsonProperty("disruptive")
     DISRUPTIVE,
-    /** It cannot be undone. */
+    /** The step cannot be undone. */
     @JsonProperty("irreversible")
     IRREVERSIBLE
 }

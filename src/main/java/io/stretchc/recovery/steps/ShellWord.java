@@ -8,54 +8,57 @@ import java.util.stream.Collectors;
 
 /** Quotes words so that a POSIX shell takes them literally, whatever they contain. */
 public final class ShellWord {
-    /** What needs no quotes besides letters and digits. */
-    private static final String PLAIN = "_./:=@%+,-";
+    /** The characters besides letters and digits that need no quotes. */
+    private static final String SAFE_PUNCTUATION = "_./:=@%+,-";
 
     private ShellWord() {}
 
-    /** The word, in single quotes unless it needs none. */
+    /** Returns the word in single quotes, or unchanged if it needs none. */
     public static String of(String word) {
-        return !word.isEmpty() && has(word, PLAIN) ? word : "'" + word.replace("'", "'\\''") + "'";
-    }
-
-    /** Returns whether a text has only letters and digits of ASCII, and these characters. A pattern takes ten times as long. */
-    public static boolean has(String text, String others) {
-        boolean only = true;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            only &= (c >= 'a' && c <= 'z')
-                    || (c >= '0' && c <= '9')
-                    || (c >= 'A' && c <= 'Z')
-                    || others.indexOf(c) >= 0;
+        if (!word.isEmpty() && has(word, SAFE_PUNCTUATION)) {
+            return word;
         }
-        return only;
+        return "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** The words of a line that {@link #line} wrote; empty when it was written otherwise, and a shell might interpret it. */
+    /** Quotes the words and joins them to a command line. */
+    public static String line(String... words) {
+        return Arrays.stream(words).map(ShellWord::of).collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Splits a command line that {@link #line} wrote into its words. Returns empty for any other line, because a shell
+     * might interpret parts of it.
+     */
     public static Optional<List<String>> words(String line) {
         var words = new ArrayList<String>();
         var word = new StringBuilder();
-        boolean quoted = false;
+        boolean inQuotes = false;
         for (int i = 0; i < line.length(); i++) {
-            char c = line.charAt(i);
-            if (c == '\'') {
-                quoted = !quoted;
-            } else if (c == ' ' && !quoted) {
+            char character = line.charAt(i);
+            if (character == '\'') {
+                inQuotes = !inQuotes;
+            } else if (character == ' ' && !inQuotes) {
                 words.add(word.toString());
                 word.setLength(0);
-            } else if (c == '\\' && !quoted && i + 1 < line.length()) {
+            } else if (character == '\\' && !inQuotes && i + 1 < line.length()) {
                 i++;
                 word.append(line.charAt(i));
             } else {
-                word.append(c);
+                word.append(character);
             }
         }
         words.add(word.toString());
-        return line(words.toArray(new String[0])).equals(line) ? Optional.of(List.copyOf(words)) : Optional.empty();
+        boolean isCanonical = line(words.toArray(String[]::new)).equals(line);
+        return isCanonical ? Optional.of(List.copyOf(words)) : Optional.empty();
     }
 
-    /** The words as a line. */
-    public static String line(String... words) {
-        return Arrays.stream(words).map(ShellWord::of).collect(Collectors.joining(" "));
+    /** Returns whether the text consists only of ASCII letters, digits and the given punctuation. */
+    public static boolean has(String text, String punctuation) {
+        return text.chars().allMatch(c -> isAsciiLetterOrDigit(c) || punctuation.indexOf(c) >= 0);
+    }
+
+    private static boolean isAsciiLetterOrDigit(int character) {
+        return character < 0x80 && Character.isLetterOrDigit(character);
     }
 }

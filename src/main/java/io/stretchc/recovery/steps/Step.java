@@ -7,13 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step of a plan. When its result holds already, there is nothing to do, so every step can be repeated. A step without conditions after it, such as a person's consent, leaves nothing to observe in the cluster, and is never skipped because of an observation.
+ * One step of a plan: an action with its preconditions and postconditions.
  *
- * @param before the conditions that must hold right before the call
- * @param after the conditions that must hold in the end, observed in the cluster and not taken from a reply
- * @param within the time limit for these conditions, in whole seconds
- * @param undo how to undo it; null when it cannot be undone
- * @param reason why the step is there, at this place
+ * <p>If the postconditions already hold, there is nothing to do, so every step can be repeated. A step without
+ * postconditions, such as the operator's confirmation, leaves nothing to observe and is never skipped because of an
+ * observation.
+ *
+ * @param before the conditions that must hold immediately before the action
+ * @param after the conditions that must hold afterwards; they are observed in the cluster, not taken from a reply
+ * @param within the timeout for the postconditions, in whole seconds
+ * @param undo how to undo the step, or null if it is irreversible
+ * @param byHand how the operator performs the step without stretchc
+ * @param reason why the plan has the step at this position
  */
 public record Step(
         @JsonProperty("id") @Key(pattern = "[A-Za-z0-9_.~-]+")
@@ -33,8 +38,8 @@ public record Step(
         }
     }
 
-    /** The command line with this purpose; only for a kind that has one. */
-    public String command(NatsCommand name) {
-        return byHand.commands().get(action.commands().indexOf(name));
+    /** Returns the command line with the given purpose, which must be one of the action's {@link Action#commands()}. */
+    public String command(NatsCommand purpose) {
+        return byHand.commands().get(action.commands().indexOf(purpose));
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.recovery.steps;
 
-/** The name of a step within its plan, readable and the same for the same plan: {@code remove-us_1}. */
+/** Identifies a step within its plan, such as {@code remove-us_1}. Planning again gives the step the same id. */
 public record StepId(String text) implements Comparable<StepId> {
     @Override
     public int compareTo(StepId other) {

@@ -6,47 +6,35 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.Inline;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** A stream by account and name. */
+/** Identifies a stream by its account and name. */
 @Inline
 public record StreamId(
         @JsonProperty("account") String account,
         @JsonProperty("stream") String name) implements Comparable<StreamId> {
-    /** The id of a declared stream. */
+    /** Returns the id of a stream that the topology declares. */
     public static StreamId of(StreamSpec stream) {
         return new StreamId(stream.account().text(), stream.name().text());
     }
 
-    /** The id of a stream that was observed. */
+    /** Returns the id of an observed stream. */
     public static StreamId of(StreamState stream) {
         return new StreamId(stream.account(), stream.name());
     }
 
-    /** The stream as a word of the command line: {@code ACCOUNT/STREAM}. */
+    /** Returns {@code ACCOUNT/STREAM}, as the command line names a stream. */
     public String path() {
         return account + "/" + name;
     }
 
-    /** The stream in a title. */
+    /** Returns the words for the stream in the title of an action. */
     String title() {
         return "the stream " + name + " of " + account;
     }
 
-    /** The state of the stream, if the snapshot has it. */
+    /** Returns the state of the stream, or empty if the snapshot lacks it. */
     public Optional<StreamState> in(ClusterSnapshot snapshot) {
         return snapshot.stream(account, name);
-    }
-
-    // Written out, as for names: the generated ones take milliseconds to link when a short command starts.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof StreamId o && account.equals(o.account) && name.equals(o.name);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * account.hashCode() + name.hashCode();
     }
 
     @Override

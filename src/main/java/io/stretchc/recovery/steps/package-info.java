@@ -1,4 +1,7 @@
-/** The kinds of steps in plans, their traits, and the conditions before and after them. */
+/**
+ * The steps that plans consist of: actions, their traits, and the conditions that must hold before and after them. The
+ * planner creates steps, the simulator verifies them, the executor performs them, and plan files store them.
+ */
 @NullMarked
 package io.stretchc.recovery.steps;
 

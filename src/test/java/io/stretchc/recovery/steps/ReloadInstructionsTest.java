@@ -1,0 +1,31 @@
+package io.stretchc.recovery.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class ReloadInstructionsTest {
+    private static final String DEPLOY = "deploy the file";
+    private static final String BY_REQUEST = DEPLOY + "; then "
+            + ReloadInstructions.byRequest("nats request " + ReloadInstructions.REQUEST_SUBJECT, "nats server info a1");
+
+    @Test
+    void knownServerIdReplacesThePlaceholderAndTheLookup() {
+        assertThat(ReloadInstructions.withServerId(BY_REQUEST, "NABC"))
+                .contains("`nats request $SYS.REQ.SERVER.NABC.RELOAD`")
+                .doesNotContain(ConfigureServer.ID, "nats server info");
+    }
+
+    @Test
+    void instructionsWithoutTheRequestOnlyDeployTheFile() {
+        assertThat(ReloadInstructions.withoutRequest(BY_REQUEST)).isEqualTo(DEPLOY);
+    }
+
+    @Test
+    void instructionsForAReloadBySignalAreNeverChanged() {
+        String bySignal = DEPLOY + "; then " + ReloadInstructions.bySignal();
+
+        assertThat(ReloadInstructions.withoutRequest(bySignal)).isEqualTo(bySignal);
+        assertThat(ReloadInstructions.withServerId(bySignal, "NABC")).isEqualTo(bySignal);
+    }
+}
