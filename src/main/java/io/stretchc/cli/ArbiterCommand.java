@@ -25,37 +25,49 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc arbiter}: the configurations of a site's reserves only, whether declared or not. */
-final class ArbiterCommand extends Command {
-    final String help = says("""
-            Write only the arbiter or stand-in configurations that a site keeps ready.
+@Command(
+        name = "arbiter",
+        description = {
+            "Write only the arbiter or stand-in configurations that a site keeps ready.",
+            "Reserves that the topology does not declare get free ports of the site: as many arbiters"
+                    + " as the loss of another site requires, or stand-ins if the nats-server version needs those."
+                    + " Such files are not part of the topology: `compile` neither updates nor removes them."
+        },
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc arbiter topologies/stretch.yaml --site emea --count 2")
+final class ArbiterCommand extends AbstractCommand {
 
-            Reserves that the topology does not declare get free ports of the site: as many arbiters as the loss of
-            another site requires, or stand-ins if the nats-server version needs those. Such files are not part of
-            the topology: `compile` neither updates nor removes them.
+    @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
+    private String topologyFile;
 
-              stretchc arbiter topologies/stretch.yaml --site emea --count 2
-            """);
-    private final Value<String> file = argument("TOPOLOGY", "Topology file.");
-    private final Value<String> site = needed("--site S", "Site in which they will run.");
-    private final Value<@Nullable Integer> count =
-            number("--count N", "Number of arbiters, instead of the declared ones.");
-    private final OutputOptions output = with(new OutputOptions());
+    @Option(names = "--site", paramLabel = "S", required = true, description = "Site in which they will run.")
+    private String site;
+
+    @Option(names = "--count", paramLabel = "N", description = "Number of arbiters, instead of the declared ones.")
+    private @Nullable Integer count;
+
+    @Mixin
+    private final OutputOptions outputOptions = new OutputOptions();
 
     @Override
     ExitCode run(Console console) {
-        within(1, 100, count);
-        var loaded = TopologyLoader.load(console, file.get(), null);
+        OptionChecks.requireInRange("--count", count, 1, 100);
+        var loaded = TopologyLoader.load(console, topologyFile, null);
         ResolvedTopology topology = loaded.checked().topology();
         if (topology != null) {
             List<String> names =
                     topology.source().sites().stream().map(s -> s.name().text()).toList();
-            if (!names.contains(site.get())) {
-                String hint = Nearest.question(site.get(), names);
+            if (!names.contains(site)) {
+                String hint = Nearest.question(site, names);
                 return console.end(
                         ExitCode.USAGE,
-                        "the topology has no site " + Messages.of(site.get()) + "; it has " + Messages.all(names) + "."
+                        "the topology has no site " + Messages.of(site) + "; it has " + Messages.all(names) + "."
                                 + hint);
             }
             Optional<String> refusal = loaded.checked().failed() ? Optional.empty() : refusal(topology);
@@ -64,7 +76,7 @@ final class ArbiterCommand extends Command {
             }
         }
         var compiler = new ConfigCompiler(Resources.templates());
-        return new OutputWriter(console, output).write(List.of(file.get()), t -> files(compiler, t), false);
+        return new OutputWriter(console, outputOptions).write(List.of(topologyFile), t -> files(compiler, t), false);
     }
 
     private List<ConfigFile> files(ConfigCompiler compiler, ResolvedTopology topology) {
@@ -77,10 +89,10 @@ final class ArbiterCommand extends Command {
 
     private List<ServerModel> wanted(ResolvedTopology topology) {
         ClusterModel cluster = topology.backbone();
-        Site here = topology.source().site(new SiteName(site.get())).orElseThrow();
+        Site here = topology.source().site(new SiteName(site)).orElseThrow();
         var factory = new ReserveFactory(cluster, here);
-        if (count.get() != null) {
-            return factory.arbiters(count.get());
+        if (count != null) {
+            return factory.arbiters(count);
         }
         ServerVersion version = Objects.requireNonNull(cluster.version());
         List<ServerModel> planned = Stream.concat(
@@ -118,7 +130,7 @@ final class ArbiterCommand extends Command {
             return Optional.of("the cluster is a single server, which has no meta group, so that an arbiter has"
                     + " nothing to vote in. Add servers, or declare the arbiter in the topology.");
         }
-        if (count.get() != null) {
+        if (count != null) {
             return newNamesIgnored(topology);
         }
         if (topology.backbone().version() != null && !wanted(topology).isEmpty()) {

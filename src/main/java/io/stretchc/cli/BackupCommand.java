@@ -14,56 +14,87 @@ import io.stretchc.nats.Logins;
 import io.stretchc.render.BackupView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc backup}: streams of a live cluster to disk. */
-final class BackupCommand extends Command {
+@Command(
+        name = "backup",
+        description = {
+            "Back up streams of a live cluster with their consumers, in the format of the nats CLI,"
+                    + " with checksums.",
+            "DIR gets a directory for each account, with one for each stream, which `nats stream"
+                    + " restore` and `stretchc restore-stream` can read. A backup is complete or does not exist."
+                    + " The same command again continues where it stopped, and skips streams that did not change."
+                    + " Streams and consumers without a leader are listed, and the command then exits with code 3."
+                    + " Finds credentials like `observe`."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc backup topologies/stretch.yaml --out backups/monday",
+            "  stretchc backup topologies/stretch.yaml --out backups/orders --account acc1 --stream foo"
+        })
+final class BackupCommand extends AbstractCommand {
     private static final int MOST_UNDER_WAY = 64;
-    final String help = says("""
-            Back up streams of a live cluster with their consumers, in the format of the nats CLI, with
-            checksums.
 
-            DIR gets a directory for each account, with one for each stream, which `nats stream restore` and
-            `stretchc restore-stream` can read. A backup is complete or does not exist. The same command again
-            continues where it stopped, and skips streams that did not change. Streams and consumers without a
-            leader are listed, and the command then exits with code 3. Finds credentials like `observe`.
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "TOPOLOGY",
+            description = "Topology file, which names contexts to log in with.")
+    private @Nullable String topologyFile;
 
-              stretchc backup topologies/stretch.yaml --out backups/monday
-              stretchc backup topologies/stretch.yaml --out backups/orders --account acc1 --stream foo
-            """);
-    private final Value<@Nullable String> file =
-            optional("TOPOLOGY", "Topology file, which names contexts to log in with.");
-    private final Value<String> out = needed("--out DIR", "Directory of the backups.");
-    private final Value<List<String>> accounts =
-            texts("--account ACCOUNT", "Only streams of this account; may be repeated.");
-    private final Value<List<String>> streams =
-            texts("--stream STREAM", "Only streams with this name; may be repeated.");
-    private final Value<Integer> parallel =
-            option("--parallel N", "How many streams at the same time, 1 to 16 (default: 2).", 2);
-    private final Value<Integer> chunk = option("--chunk KB", "Kilobytes per message, 1 to 1024 (default: 128).", 128);
-    private final Value<Integer> window =
-            option("--window MB", "Megabytes in flight per stream, 1 to 32 (default: 8).", 8);
-    private final Value<ViewFormat> format = option("--format FORMAT", "text (default) or json.", ViewFormat.text);
-    private final ConnectionOptions connection = with(new ConnectionOptions());
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory of the backups.")
+    private String backupDirectory;
+
+    @Option(names = "--account", paramLabel = "ACCOUNT", description = "Only streams of this account; may be repeated.")
+    private List<String> accounts = List.of();
+
+    @Option(names = "--stream", paramLabel = "STREAM", description = "Only streams with this name; may be repeated.")
+    private List<String> streams = List.of();
+
+    @Option(
+            names = "--parallel",
+            paramLabel = "N",
+            description = "How many streams at the same time, 1 to 16 (default: 2).")
+    private int parallelism = 2;
+
+    @Option(names = "--chunk", paramLabel = "KB", description = "Kilobytes per message, 1 to 1024 (default: 128).")
+    private int chunkKilobytes = 128;
+
+    @Option(
+            names = "--window",
+            paramLabel = "MB",
+            description = "Megabytes in flight per stream, 1 to 32 (default: 8).")
+    private int windowMegabytes = 8;
+
+    @Option(names = "--format", paramLabel = "FORMAT", description = "text (default) or json.")
+    private ViewFormat format = ViewFormat.text;
+
+    @Mixin
+    private final ConnectionOptions connectionOptions = new ConnectionOptions();
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException, BackupException {
-        within(1, 16, parallel);
-        within(1, 1024, chunk);
-        within(1, 32, window);
-        if (parallel.get() * window.get() > MOST_UNDER_WAY) {
-            throw misuse("`--parallel` times `--window` must be " + MOST_UNDER_WAY
+        OptionChecks.requireInRange("--parallel", parallelism, 1, 16);
+        OptionChecks.requireInRange("--chunk", chunkKilobytes, 1, 1024);
+        OptionChecks.requireInRange("--window", windowMegabytes, 1, 32);
+        if (parallelism * windowMegabytes > MOST_UNDER_WAY) {
+            throw new UsageException("`--parallel` times `--window` must be " + MOST_UNDER_WAY
                     + " at most: that many megabytes are held in memory.");
         }
-        ResolvedTopology topology = read(console, file.get());
-        Logins logins = connection.connection().logins(console, topology);
+        ResolvedTopology topology = readOptionalTopology(console, topologyFile);
+        Logins logins = connectionOptions.connection().logins(console, topology);
         ClusterSnapshot seen;
         try (var live = LiveCluster.connect(console.clock(), logins)) {
             seen = live.observe(LiveCluster.expected(topology));
         }
         try (var reached = new LiveAccounts(logins)) {
-            var run = new BackupRun(console, out.get(), parallel.get(), chunk.get() << 10, window.get() << 20);
-            BackupView view = run.take(seen, reached, accounts.get(), streams.get());
-            format.get().print(console, view::json, screen -> view.text());
+            var run = new BackupRun(console, backupDirectory, parallelism, chunkKilobytes << 10, windowMegabytes << 20);
+            BackupView view = run.take(seen, reached, accounts, streams);
+            format.print(console, view::json, screen -> view.text());
             return view.complete() ? ExitCode.OK : ExitCode.DIFFERENT;
         }
     }

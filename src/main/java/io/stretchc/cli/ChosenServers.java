@@ -10,41 +10,48 @@ import io.stretchc.language.topology.SiteName;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Servers that are to be stopped, by name or by site, and the topology file. */
-final class ChosenServers extends Options {
-    private final Value<List<String>> words =
-            arguments("1..*", "[SERVER...] TOPOLOGY", "Servers to stop, then the topology file.");
-    private final Value<@Nullable String> site = text("--site SITE", "Stop all servers of this site.");
+final class ChosenServers {
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "[SERVER...] TOPOLOGY",
+            hideParamSyntax = true,
+            description = "Servers to stop, then the topology file.")
+    private List<String> arguments = List.of();
+
+    @Option(names = "--site", paramLabel = "SITE", description = "Stop all servers of this site.")
+    private @Nullable String site;
 
     /** The topology file. */
     String file() {
-        if ((words.get().size() == 1) == (site.get() == null)) {
-            throw misuse("Give servers before the topology file, or a site with --site.");
+        if ((arguments.size() == 1) == (site == null)) {
+            throw new UsageException("Give servers before the topology file, or a site with --site.");
         }
-        return words.get().get(words.get().size() - 1);
+        return arguments.get(arguments.size() - 1);
     }
 
     /** The servers or their site, as {@code plan --stop} takes them. */
     String typed() {
-        return site.get() == null
-                ? named().stream().map(ShownWord::of).collect(Collectors.joining(","))
-                : ShownWord.of(site.get());
+        return site == null ? named().stream().map(ShownWord::of).collect(Collectors.joining(",")) : ShownWord.of(site);
     }
 
     private List<String> named() {
-        return words.get().subList(0, words.get().size() - 1);
+        return arguments.subList(0, arguments.size() - 1);
     }
 
     /** The servers. */
     List<ServerName> of(ResolvedTopology topology) {
-        if (site.get() != null) {
-            List<ServerName> of = ServerModel.names(topology.backbone().in(new SiteName(site.get())));
+        if (site != null) {
+            List<ServerName> of = ServerModel.names(topology.backbone().in(new SiteName(site)));
             if (of.isEmpty()) {
                 List<SiteName> sites =
                         topology.source().sites().stream().map(Site::name).toList();
-                throw misuse(Messages.text(
-                        "The topology has no servers in a site `%s`; its sites are %s.", site.get(), sites));
+                throw new UsageException(
+                        Messages.text("The topology has no servers in a site `%s`; its sites are %s.", site, sites));
             }
             return of;
         }
@@ -54,8 +61,8 @@ final class ChosenServers extends Options {
         if (!unknown.isEmpty()) {
             boolean site = topology.source().sites().stream()
                     .anyMatch(s -> unknown.contains(s.name().text()));
-            throw misuse("The topology has no server " + Messages.all(unknown) + "; it has " + Messages.all(known) + "."
-                    + (site ? " For a site, use --site." : ""));
+            throw new UsageException("The topology has no server " + Messages.all(unknown) + "; it has "
+                    + Messages.all(known) + "." + (site ? " For a site, use --site." : ""));
         }
         return named().stream().distinct().map(ServerName::new).toList();
     }

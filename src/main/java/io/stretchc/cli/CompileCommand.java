@@ -14,25 +14,42 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc compile}: topologies to configuration files. */
-final class CompileCommand extends Command {
+@Command(
+        name = "compile",
+        description = {
+            "Write the configuration of every server, arbiter, stand-in and replacement.",
+            "Beside them: survival.md, what the cluster survives; and plans/recover-SITE.md, the way"
+                    + " back from the loss of each site."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc compile topologies/stretch.yaml",
+            "  stretchc compile --check   # all of topologies/, in CI"
+        })
+final class CompileCommand extends AbstractCommand {
     private static final Path TOPOLOGIES = Path.of("topologies");
 
-    final String help = says("""
-            Write the configuration of every server, arbiter, stand-in and replacement.
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "[TOPOLOGY...]",
+            hideParamSyntax = true,
+            description = "Topology files (default: topologies/*.yaml).")
+    private List<String> topologyFiles = List.of();
 
-            Beside them: survival.md, what the cluster survives; and plans/recover-SITE.md, the way back from the
-            loss of each site.
+    @Option(
+            names = "--format",
+            paramLabel = "F",
+            description = "conf, or helm: values for the official Helm chart of NATS, a file for each release.")
+    private Format format = Format.conf;
 
-              stretchc compile topologies/stretch.yaml
-              stretchc compile --check   # all of topologies/, in CI
-            """);
-    private final Value<List<String>> files =
-            arguments("0..*", "[TOPOLOGY...]", "Topology files (default: topologies/*.yaml).");
-    private final Value<Format> format = option("--format F", """
-            conf, or helm: values for the official Helm chart of NATS, a file for each release.""", Format.conf);
-    private final OutputOptions output = with(new OutputOptions());
+    @Mixin
+    private final OutputOptions outputOptions = new OutputOptions();
 
     /** The files to write. */
     enum Format {
@@ -42,19 +59,19 @@ final class CompileCommand extends Command {
 
     @Override
     ExitCode run(Console console) {
-        List<String> topologies = files.get().isEmpty()
+        List<String> topologies = topologyFiles.isEmpty()
                 ? Directories.list(TOPOLOGIES).stream()
                         .map(Path::toString)
                         .filter(f -> f.endsWith(".yaml") || f.endsWith(".yml"))
                         .toList()
-                : files.get();
+                : topologyFiles;
         if (topologies.isEmpty()) {
             return console.end(ExitCode.USAGE, "no topology was given, and topologies/ contains none.");
         }
         var compiler = new ConfigCompiler(Resources.templates());
-        boolean helm = format.get() == Format.helm;
+        boolean helm = format == Format.helm;
         var impossible = new ArrayList<String>();
-        ExitCode code = new OutputWriter(console, output)
+        ExitCode code = new OutputWriter(console, outputOptions)
                 .write(topologies, t -> helm ? helm(t, compiler, impossible) : whole(t, compiler), !helm);
         impossible.forEach(s -> console.say("stretchc: " + s));
         return impossible.isEmpty() ? code : ExitCode.INVALID;

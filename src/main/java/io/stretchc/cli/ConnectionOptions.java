@@ -4,58 +4,131 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.ConnectionOption;
 import io.stretchc.application.session.Console;
 import io.stretchc.nats.CredentialsException;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
-/**
- * Options for the login to a cluster, in the terms of the {@code nats} CLI; they win over its environment variables. Without any, the login is that of a running lab of the topology, then of the topology's own users, then of the selected context.
- */
-final class ConnectionOptions extends Options {
-    private final List<Value<@Nullable String>> texts = List.of(
-            text("-s, --server URLS", "Server addresses, joined by commas ($NATS_URL)."),
-            text("--context NAME", "A context of the nats CLI for the system account, or its file ($NATS_CONTEXT)."),
-            text("--user USER", "User, or token ($NATS_USER)."),
-            text("--password PASSWORD", """
-                    Password ($NATS_PASSWORD). Other users of this machine can see command lines; --password-env and
-                    --password-file are safe."""),
-            text("--password-env VAR", "Environment variable that holds the password."),
-            text("--password-file FILE", "File that holds the password."),
-            text("--creds FILE", "Credentials file ($NATS_CREDS)."),
-            text("--nkey FILE", "File with the seed of an nkey ($NATS_NKEY)."),
-            text("--tlscert FILE", "Client certificate, PEM ($NATS_CERT)."),
-            text("--tlskey FILE", "Private key of the client certificate, PEM ($NATS_KEY)."),
-            text("--tlsca FILE", "Certificate authorities to trust, PEM ($NATS_CA)."),
-            text("--tls-name NAME", """
-                    The name for which the servers' certificates are, if it is not in the server addresses, as behind a
-                    forwarded port."""),
-            text("--lab NAME", "Connect to this lab, even if another one runs the topology."));
-    private final Value<Boolean> tlsFirst = flag("--tlsfirst", "Do the TLS handshake first, before the server's INFO.");
-    private final Value<Map<String, String>> accountContexts = add(named("--account-context ACCOUNT=NAME", """
-            A context for an account; may be repeated. Without a login to an account, its streams without copies stay
-            unseen.""")
-            .type(Map.class)
-            .auxiliaryTypes(String.class, String.class)
-            .initialValue(new LinkedHashMap<>()));
+/** The options for connecting to a cluster, named as in the nats CLI. They override its environment variables. */
+final class ConnectionOptions {
+    @Option(
+            names = {"-s", "--server"},
+            paramLabel = "URLS",
+            description = "Server addresses, joined by commas ($NATS_URL).")
+    private @Nullable String server;
 
-    /** The topology of the lab that is meant, if that is clear. */
-    Optional<String> ofLab(Console console) throws CredentialsException {
-        return connection()
-                .findDefaultLocalCluster(console)
-                .map(l -> l.topologyFile().toString());
-    }
+    @Option(
+            names = "--context",
+            paramLabel = "NAME",
+            description = "A context of the nats CLI for the system account, or its file ($NATS_CONTEXT).")
+    private @Nullable String context;
 
-    /** The connection that these options ask for. */
+    @Option(names = "--user", paramLabel = "USER", description = "User, or token ($NATS_USER).")
+    private @Nullable String user;
+
+    @Option(
+            names = "--password",
+            paramLabel = "PASSWORD",
+            description = "Password ($NATS_PASSWORD). Other users of this machine can see command lines;"
+                    + " --password-env and --password-file are safe.")
+    private @Nullable String password;
+
+    @Option(names = "--password-env", paramLabel = "VAR", description = "Environment variable that holds the password.")
+    private @Nullable String passwordVariable;
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "File that holds the password.")
+    private @Nullable String passwordFile;
+
+    @Option(names = "--creds", paramLabel = "FILE", description = "Credentials file ($NATS_CREDS).")
+    private @Nullable String credsFile;
+
+    @Option(names = "--nkey", paramLabel = "FILE", description = "File with the seed of an nkey ($NATS_NKEY).")
+    private @Nullable String nkeyFile;
+
+    @Option(names = "--tlscert", paramLabel = "FILE", description = "Client certificate, PEM ($NATS_CERT).")
+    private @Nullable String tlsCertFile;
+
+    @Option(
+            names = "--tlskey",
+            paramLabel = "FILE",
+            description = "Private key of the client certificate, PEM ($NATS_KEY).")
+    private @Nullable String tlsKeyFile;
+
+    @Option(names = "--tlsca", paramLabel = "FILE", description = "Certificate authorities to trust, PEM ($NATS_CA).")
+    private @Nullable String tlsCaFile;
+
+    @Option(
+            names = "--tls-name",
+            paramLabel = "NAME",
+            description = "The name for which the servers' certificates are, if it is not in the server addresses,"
+                    + " as behind a forwarded port.")
+    private @Nullable String tlsName;
+
+    @Option(
+            names = "--lab",
+            paramLabel = "NAME",
+            description = "Connect to this lab, even if another one runs the topology.")
+    private @Nullable String lab;
+
+    @Option(names = "--tlsfirst", description = "Do the TLS handshake first, before the server's INFO.")
+    private boolean tlsFirst;
+
+    @Option(
+            names = "--account-context",
+            paramLabel = "ACCOUNT=NAME",
+            description = "A context for an account; may be repeated. Without a login to an account, its streams"
+                    + " without copies stay unseen.")
+    private Map<String, String> accountContexts = new LinkedHashMap<>();
+
     Connection connection() {
-        var given = new LinkedHashMap<ConnectionOption, String>();
-        for (Value<@Nullable String> option : texts) {
-            String value = option.get();
+        var given = new EnumMap<ConnectionOption, String>(ConnectionOption.class);
+        for (ConnectionOption option : ConnectionOption.values()) {
+            String value = valueOf(option);
             if (value != null) {
-                given.put(ConnectionOption.values()[texts.indexOf(option)], value);
+                given.put(option, value);
             }
         }
-        return new Connection(given, tlsFirst.get(), accountContexts.get());
+        return new Connection(given, tlsFirst, accountContexts);
+    }
+
+    private @Nullable String valueOf(ConnectionOption option) {
+        return switch (option) {
+            case SERVER -> server;
+            case CONTEXT -> context;
+            case USER -> user;
+            case PASSWORD -> password;
+            case PASSWORD_ENV -> passwordVariable;
+            case PASSWORD_FILE -> passwordFile;
+            case CREDS -> credsFile;
+            case NKEY -> nkeyFile;
+            case TLS_CERT -> tlsCertFile;
+            case TLS_KEY -> tlsKeyFile;
+            case TLS_CA -> tlsCaFile;
+            case TLS_NAME -> tlsName;
+            case LAB -> lab;
+        };
+    }
+
+    /** Returns the topology argument, or else {@code STRETCHC_TOPOLOGY}, or else the topology of the default lab. */
+    String chooseTopologyFile(Console console, @Nullable String argument) throws CredentialsException {
+        if (argument != null) {
+            return argument;
+        }
+        String fromEnvironment = console.environment().getOrDefault("STRETCHC_TOPOLOGY", "");
+        if (!fromEnvironment.isEmpty()) {
+            return fromEnvironment;
+        }
+        return findLabTopologyFile(console)
+                .orElseThrow(
+                        () -> new UsageException("A topology is missing: name its file, or set STRETCHC_TOPOLOGY."));
+    }
+
+    /** Finds the topology file of the lab that {@code --lab} names, or of the only running lab. */
+    Optional<String> findLabTopologyFile(Console console) throws CredentialsException {
+        return connection()
+                .findDefaultLocalCluster(console)
+                .map(cluster -> cluster.topologyFile().toString());
     }
 }

@@ -12,11 +12,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Adds to copies that could not be read what their servers report to the system account. */
+/**
+ * For replicas that {@code lab audit} could not read, adds the message counts that their servers report to the system
+ * account.
+ */
 final class CopyCounts {
     private CopyCounts() {}
 
-    /** Adds the counts to the reasons why copies were not read; adds nothing when the cluster cannot be observed. */
+    /** Appends the counts to the reasons why replicas were not read. Changes nothing if the cluster is unreachable. */
     static List<StreamCopies> added(
             Clock clock, List<StreamCopies> copies, LabTarget.Account account, @Nullable ResolvedTopology topology) {
         if (account.name().isEmpty() || copies.stream().allMatch(c -> c.unread().isEmpty())) {

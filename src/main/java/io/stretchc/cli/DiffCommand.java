@@ -10,7 +10,6 @@ import io.stretchc.application.session.GitFile;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.application.session.TopologyLoader;
-import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -19,90 +18,111 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.render.JsonDiff;
 import io.stretchc.render.MarkdownDiff;
-import io.stretchc.render.Screen;
 import io.stretchc.render.TextDiff;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc diff}: what a change of a topology means. */
-final class DiffCommand extends Command {
-    /** The formats of a result that people also read on a page. */
-    enum Format {
-        text,
-        markdown,
-        json;
+/** {@code stretchc diff}: shows the effects of a topology change. */
+@Command(
+        name = "diff",
+        description = {
+            "Show what a change of a topology means: which servers reload, restart, come or go, which"
+                    + " streams move, and which losses the cluster survives before and after it.",
+            "Compares the compiled configurations, and says of each setting what the running release"
+                    + " does about it."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc diff git:main:topologies/stretch.yaml topologies/stretch.yaml",
+            "  stretchc diff old.yaml new.yaml --snapshot snapshot.json --format markdown",
+            "  stretchc diff snapshot.json new.yaml   # the cluster as it was seen",
+            "  stretchc diff /etc/nats/nats.conf new.yaml   # the configuration that a server runs with",
+            "  stretchc diff old.yaml new.yaml --exit-code   # 3 if anything changes"
+        })
+final class DiffCommand extends AbstractCommand {
 
-        /** What differs, between two topologies or in a live cluster. */
-        String of(TopologyDiff diff, boolean live, String topology, Screen screen) {
-            return switch (this) {
-                case text -> TextDiff.render(diff, live, screen);
-                case markdown -> MarkdownDiff.render(diff, live, topology);
-                case json -> JsonDiff.render(diff);
-            };
-        }
-    }
+    @Parameters(
+            index = "0",
+            paramLabel = "OLD",
+            description = "Topology before the change: a file, or git:REV:path; or what runs: a snapshot of `observe`"
+                    + " (.json), the configuration of a server (.conf), or a directory with those of all servers.")
+    private String oldFile;
 
-    final String help = says("""
-            Show what a change of a topology means: which servers reload, restart, come or go, which streams
-            move, and which losses the cluster survives before and after it.
+    @Parameters(index = "1", paramLabel = "NEW", description = "Topology after the change: a file, or git:REV:path.")
+    private String newFile;
 
-            Compares the compiled configurations, and says of each setting what the running release does about
-            it.
+    @Option(
+            names = "--snapshot",
+            paramLabel = "FILE",
+            description = "Take the places and sizes of streams from a snapshot of `observe`.")
+    private @Nullable String snapshotFile;
 
-              stretchc diff git:main:topologies/stretch.yaml topologies/stretch.yaml
-              stretchc diff old.yaml new.yaml --snapshot snapshot.json --format markdown
-              stretchc diff snapshot.json new.yaml   # the cluster as it was seen
-              stretchc diff /etc/nats/nats.conf new.yaml   # the configuration that a server runs with
-              stretchc diff old.yaml new.yaml --exit-code   # 3 if anything changes
-            """);
-    private final Value<String> old = argument("OLD", """
-            Topology before the change: a file, or git:REV:path; or what runs: a snapshot of `observe` (.json), the
-            configuration of a server (.conf), or a directory with those of all servers.""");
-    private final Value<String> next = argument("NEW", "Topology after the change: a file, or git:REV:path.");
-    private final Value<@Nullable String> snapshot =
-            text("--snapshot FILE", "Take the places and sizes of streams from a snapshot of `observe`.");
-    private final Value<Format> format = option("--format F", "text, markdown or json.", Format.text);
-    private final Value<Boolean> exitCode = flag("--exit-code", "End with 3 if anything changes.");
+    @Option(names = "--format", paramLabel = "F", description = "text, markdown or json.")
+    private ReportFormat format = ReportFormat.text;
+
+    @Option(names = "--exit-code", description = "End with 3 if anything changes.")
+    private boolean usesExitCode;
 
     @Override
     ExitCode run(Console console) throws ConfException {
-        TopologyDiff diff = diff(console);
-        console.print(format.get().of(diff, false, GitFile.checkedOut(next.get()), console.screen()));
-        return exitCode.get() && diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
+        TopologyDiff diff = compare(console);
+        console.print(
+                switch (format) {
+                    case text -> TextDiff.render(diff, false, console.screen());
+                    case markdown -> MarkdownDiff.render(diff, false, GitFile.checkedOut(newFile));
+                    case json -> JsonDiff.render(diff);
+                });
+        return usesExitCode && diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
-    private TopologyDiff diff(Console console) throws ConfException {
-        TopologyComparison comparison = Comparisons.of(console);
-        if (old.get().endsWith(".json") && snapshot.get() != null) {
-            throw misuse("OLD is a snapshot already; leave out --snapshot, or name the old topology as OLD.");
+    private TopologyDiff compare(Console console) throws ConfException {
+        if (oldFile.endsWith(".json")) {
+            return compareWithSnapshot(console);
         }
-        if (old.get().endsWith(".json")) {
-            ClusterSnapshot seen = SnapshotFile.read(old.get(), console);
-            LiveTopology after = LiveTopology.load(next.get(), console);
-            SurvivalTable survival = RecoveryPreviews.survival(after.topology(), seen);
-            return comparison.of(seen, null, after.topology(), after.declared(), survival);
+        if (ConfFiles.named(oldFile)) {
+            ResolvedTopology after = TopologyLoader.read(console, newFile, null);
+            return Comparisons.of(console)
+                    .of(ConfFiles.read(List.of(oldFile), after.backbone().name(), console), after);
         }
-        if (ConfFiles.named(old.get())) {
-            ResolvedTopology after = TopologyLoader.read(console, next.get(), null);
-            return comparison.of(
-                    ConfFiles.read(List.of(old.get()), after.backbone().name(), console), after);
+        return compareTopologies(console);
+    }
+
+    private TopologyDiff compareWithSnapshot(Console console) {
+        if (snapshotFile != null) {
+            throw new UsageException(
+                    "OLD is a snapshot already; leave out --snapshot, or name the old topology as OLD.");
         }
+        ClusterSnapshot snapshot = SnapshotFile.read(oldFile, console);
+        LiveTopology after = LiveTopology.load(newFile, console);
+        SurvivalTable survival = RecoveryPreviews.survival(after.topology(), snapshot);
+        return Comparisons.of(console).of(snapshot, null, after.topology(), after.declared(), survival);
+    }
+
+    private TopologyDiff compareTopologies(Console console) {
         LiveTopology before;
         try {
-            before = LiveTopology.load(old.get(), console);
+            before = LiveTopology.load(oldFile, console);
         } catch (CommandExitException e) {
-            LiveTopology.load(next.get(), console); // its errors are shown, too
+            LiveTopology.load(newFile, console); // prints the errors of the new topology, too
             throw e;
         }
-        LiveTopology after = LiveTopology.load(next.get(), console);
-        ClusterSnapshot seen = snapshot.get() == null ? null : SnapshotFile.read(snapshot.get(), console);
-        if (seen != null) {
-            ServerVersion runs = seen.release().orElse(null);
-            boolean upgraded = !Objects.equals(before.declared(), after.declared());
-            before = LiveTopology.loadFor(runs, old.get(), console);
-            after = upgraded ? after : LiveTopology.loadFor(runs, next.get(), console);
+        LiveTopology after = LiveTopology.load(newFile, console);
+        ClusterSnapshot snapshot = snapshotFile == null ? null : SnapshotFile.read(snapshotFile, console);
+        if (snapshot != null) {
+            // The running version replaces the declared one, unless changing the version is part of the diff.
+            ServerVersion runningVersion = snapshot.release().orElse(null);
+            boolean changesVersion = !Objects.equals(before.declared(), after.declared());
+            before = LiveTopology.loadFor(runningVersion, oldFile, console);
+            if (!changesVersion) {
+                after = LiveTopology.loadFor(runningVersion, newFile, console);
+            }
         }
-        return comparison.of(before.topology(), after.topology(), seen).with(after.findings(), before.findings());
+        return Comparisons.of(console)
+                .of(before.topology(), after.topology(), snapshot)
+                .with(after.findings(), before.findings());
     }
 }

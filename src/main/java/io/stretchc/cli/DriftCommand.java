@@ -5,6 +5,7 @@ import io.stretchc.application.plan.ConfigChangePlanner;
 import io.stretchc.application.plan.RecoveryPreviews;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveTopology;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.cluster.observe.QueryFault;
@@ -18,56 +19,78 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.release.KnownReleases;
+import io.stretchc.render.JsonDiff;
+import io.stretchc.render.MarkdownDiff;
+import io.stretchc.render.TextDiff;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc drift}: whether a live cluster is what its topology declares. */
-final class DriftCommand extends Command {
-    final String help = says("""
-            Show in what a live cluster differs from its topology: servers, their configurations and tags, and
-            streams.
+/** {@code stretchc drift}: compares a live cluster with its topology. */
+@Command(
+        name = "drift",
+        description = {
+            "Show in what a live cluster differs from its topology: servers, their configurations and"
+                    + " tags, and streams.",
+            "Changes nothing. Ends with 3 if anything differs, for a nightly job. Finds the login like" + " `observe`."
+        },
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc drift topologies/stretch.yaml")
+final class DriftCommand extends AbstractCommand {
 
-            Changes nothing. Ends with 3 if anything differs, for a nightly job. Finds the login like `observe`.
+    @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
+    private String topologyFile;
 
-              stretchc drift topologies/stretch.yaml
-            """);
-    private final Value<String> file = argument("TOPOLOGY", "Topology file.");
-    private final Value<DiffCommand.Format> format =
-            option("--format F", "text, markdown or json.", DiffCommand.Format.text);
-    private final LookOptions options = with(new LookOptions());
+    @Option(names = "--format", paramLabel = "F", description = "text, markdown or json.")
+    private ReportFormat format = ReportFormat.text;
+
+    @Mixin
+    private final LookOptions source = new LookOptions();
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
-        return options.compare(console, file.get(), (topology, live) -> {
-            ClusterSnapshot seen = options.look(console, live);
-            if (!seen.unheard().isEmpty()) {
-                throw QueryFault.lost(CensusText.unheard(seen.unheard())
-                        + " So it is unknown what differs. Look again, best on a" + " machine near the servers.");
-            }
-            ResolvedTopology there = topology.adopting(seen).topology();
-            ResolvedTopology kept = ConfigChangePlanner.ofLab(console, topology);
-            ResolvedTopology before =
-                    kept == null ? null : ReplacementResolver.of(kept, seen).topology();
-            List<ServerName> missing = ConfigChangePlanner.away(before, there, seen);
-            TopologyDiff diff = Comparisons.of(console)
-                    .of(seen, before, there, topology.declared(), RecoveryPreviews.survival(there, seen))
-                    .without(missing);
-            console.print(format.get().of(diff, true, file.get(), console.screen()));
-            if (!missing.isEmpty()) {
-                console.say(
-                        "What to do about " + Messages.all(missing) + ": stretchc status " + options.typed(file.get()));
-                return ExitCode.DIFFERENT;
-            }
-            Optional<String> advice = topology.adopting(seen)
-                    .evacuation(seen, options.typed(file.get()))
-                    .or(() -> topology.release(seen, options.typed(file.get())));
-            if (advice.isPresent()) {
-                console.say(advice.get());
-            } else if (diff.different() && format.get() == DiffCommand.Format.text && canBePlanned(diff, seen)) {
-                console.say("To change the cluster to the topology: stretchc plan " + options.typed(file.get()));
-            }
-            return diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
-        });
+        return source.compare(
+                console, topologyFile, (topology, live) -> report(console, topology, source.look(console, live)));
+    }
+
+    private ExitCode report(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
+        if (!snapshot.unheard().isEmpty()) {
+            throw QueryFault.lost(CensusText.unheard(snapshot.unheard())
+                    + " So it is unknown what differs. Look again, best on a machine near the servers.");
+        }
+        LiveTopology current = declared.adopting(snapshot);
+        ResolvedTopology desired = current.topology();
+        ResolvedTopology labTopology = ConfigChangePlanner.ofLab(console, declared);
+        ResolvedTopology applied = labTopology == null
+                ? null
+                : ReplacementResolver.of(labTopology, snapshot).topology();
+        List<ServerName> unreachable = ConfigChangePlanner.away(applied, desired, snapshot);
+        TopologyDiff diff = Comparisons.of(console)
+                .of(snapshot, applied, desired, declared.declared(), RecoveryPreviews.survival(desired, snapshot))
+                .without(unreachable);
+        console.print(
+                switch (format) {
+                    case text -> TextDiff.render(diff, true, console.screen());
+                    case markdown -> MarkdownDiff.render(diff, true, topologyFile);
+                    case json -> JsonDiff.render(diff);
+                });
+
+        String clusterArguments = source.typed(topologyFile);
+        if (!unreachable.isEmpty()) {
+            console.say("What to do about " + Messages.all(unreachable) + ": stretchc status " + clusterArguments);
+            return ExitCode.DIFFERENT;
+        }
+        Optional<String> advice =
+                current.evacuation(snapshot, clusterArguments).or(() -> declared.release(snapshot, clusterArguments));
+        if (advice.isPresent()) {
+            console.say(advice.get());
+        } else if (diff.different() && format == ReportFormat.text && canBePlanned(diff, snapshot)) {
+            console.say("To change the cluster to the topology: stretchc plan " + clusterArguments);
+        }
+        return diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
     private static boolean canBePlanned(TopologyDiff diff, ClusterSnapshot seen) {

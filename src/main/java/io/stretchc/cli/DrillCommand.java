@@ -12,63 +12,88 @@ import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc drill}: the loss and recovery of a site, rehearsed on this machine. */
-final class DrillCommand extends Command {
-    final String help = says("""
-            Lose a site of a lab for real and recover it, with the commands that a person would type.
+/** {@code stretchc drill}: rehearses a failure or a change in a lab, and reports the outcome. */
+@Command(
+        name = "drill",
+        description = {
+            "Lose a site of a lab for real and recover it, with the commands that a person would type.",
+            "Starts a lab of real servers and a load with a ledger, moves leaders into the site, kills"
+                    + " it (SIGKILL), runs plan and apply, the way back, verify and audit. Writes report.html,"
+                    + " junit.xml, drill.json and the files of the commands into a directory. Ends with 3 when an"
+                    + " invariant or a promise is broken, with 5 when a command failed. The lab has its own name,"
+                    + " and is removed at the end."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc drill topologies/stretch.yaml --scenario recover",
+            "  stretchc drill topologies/stretch.yaml --scenario bridge --server-version 2.15.1",
+            "  stretchc drill git:HEAD:topologies/stretch.yaml --to topologies/stretch.yaml",
+            "  stretchc drill matrix topologies/stretch.yaml"
+        },
+        subcommands = {DrillMatrixCommand.class, DrillRandomCommand.class})
+final class DrillCommand extends AbstractCommand {
 
-            Starts a lab of real servers and a load with a ledger, moves leaders into the site, kills it
-            (SIGKILL), runs plan and apply, the way back, verify and audit. Writes report.html, junit.xml,
-            drill.json and the files of the commands into a directory. Ends with 3 when an invariant or a
-            promise is broken, with 5 when a command failed. The lab has its own name, and is removed at the
-            end.
+    @Parameters(index = "0", arity = "0..1", paramLabel = "TOPOLOGY", description = "Topology file.")
+    private @Nullable String topologyFile;
 
-              stretchc drill topologies/stretch.yaml --scenario recover
-              stretchc drill topologies/stretch.yaml --scenario bridge --server-version 2.15.1
-              stretchc drill git:HEAD:topologies/stretch.yaml --to topologies/stretch.yaml
-              stretchc drill matrix topologies/stretch.yaml
-            """);
-    private final Value<@Nullable String> file = optional("TOPOLOGY", "Topology file.");
-    private final Value<@Nullable DrillScenario> scenario =
-            choice("--scenario S", "One of ${COMPLETION-CANDIDATES}.", DrillScenario.class);
-    private final Value<@Nullable ServerVersion> version = parsed("--server-version V", """
-            nats-server release to run; fetched if this machine does not have it.""", new VersionOption());
-    private final Value<@Nullable Path> out =
-            path("--out DIR", "Directory for the report (default: drill-VERSION-SCENARIO).");
-    private final DrillOptions options = with(new DrillOptions());
+    @Option(
+            names = "--scenario",
+            paramLabel = "S",
+            converter = EnumConverter.ForDrillScenario.class,
+            description = "One of ${COMPLETION-CANDIDATES}.")
+    private @Nullable DrillScenario scenario;
+
+    @Option(
+            names = "--server-version",
+            paramLabel = "V",
+            converter = VersionOption.class,
+            description = "nats-server release to run; fetched if this machine does not have it.")
+    private @Nullable ServerVersion version;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Directory for the report (default: drill-VERSION-SCENARIO).")
+    private @Nullable Path reportDirectory;
+
+    @Mixin
+    private final DrillOptions options = new DrillOptions();
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        // not marked as required, since `drill matrix` would need them too
-        boolean changes = scenario.get() == null && options.to.get() != null;
-        DrillScenario asked = changes ? DrillScenario.converge : scenario.get();
-        if (file.get() == null || asked == null) {
-            throw misuse(
-                    file.get() == null
-                            ? "The topology file is missing."
-                            : "--scenario is missing; --help lists the scenarios.");
+        // Neither is required in its annotation, since picocli would then demand it for the subcommands, too.
+        if (topologyFile == null) {
+            throw new UsageException("The topology file is missing.");
         }
-        options.check(List.of(asked), version.get() == null ? List.of() : List.of(version.get()));
-        DrillReport report = new DrillRun(console, DrillPlace.PROGRAM, options.request(), file.get(), version.get())
-                .run(asked, out.get());
-        options.place.format.get().print(console, () -> DrillView.json(report), s -> DrillText.of(report, s));
-        return exit(report);
+        DrillScenario chosen = chooseScenario();
+        options.check(List.of(chosen), version == null ? List.of() : List.of(version));
+        DrillReport report = new DrillRun(console, Main.asProgram(), options.request(), topologyFile, version)
+                .run(chosen, reportDirectory);
+        options.labOptions.format.print(console, () -> DrillView.json(report), s -> DrillText.of(report, s));
+        return exitCodeOf(report);
     }
 
-    private static ExitCode exit(DrillReport report) {
+    /** Returns the scenario of {@code --scenario}; {@code --to} alone implies {@code converge}. */
+    private DrillScenario chooseScenario() {
+        if (scenario != null) {
+            return scenario;
+        }
+        if (options.newTopologyFile != null) {
+            return DrillScenario.converge;
+        }
+        throw new UsageException("--scenario is missing; --help lists the scenarios.");
+    }
+
+    private static ExitCode exitCodeOf(DrillReport report) {
         return switch (report.outcome()) {
             case PASSED, REFUSED_AS_IT_MUST -> ExitCode.OK;
             case BROKEN -> ExitCode.DIFFERENT;
             case STOPPED -> ExitCode.STOPPED;
         };
-    }
-
-    @Override
-    CommandSpec spec() {
-        return super.spec()
-                .addSubcommand("matrix", new DrillMatrixCommand().spec())
-                .addSubcommand("random", new DrillRandomCommand().spec());
     }
 }

@@ -16,47 +16,70 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc drill matrix}: drills on one release after another. */
-final class DrillMatrixCommand extends Command {
-    final String help = says("""
-            Run drills on several nats-server releases, by default one for each technique of restoring a quorum.
+/** {@code stretchc drill matrix}: runs each scenario on each of several nats-server versions. */
+@Command(
+        name = "matrix",
+        description = {
+            "Run drills on several nats-server releases, by default one for each technique of restoring" + " a quorum.",
+            "Fetches releases that this machine does not have. Ends with 3 when a drill did not pass."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc drill matrix topologies/stretch.yaml",
+            "  stretchc drill matrix topologies/stretch.yaml --scenario recover,bridge --versions 2.10.27,2.15.1"
+        })
+final class DrillMatrixCommand extends AbstractCommand {
 
-            Fetches releases that this machine does not have. Ends with 3 when a drill did not pass.
+    @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
+    private String topologyFile;
 
-              stretchc drill matrix topologies/stretch.yaml
-              stretchc drill matrix topologies/stretch.yaml --scenario recover,bridge --versions 2.10.27,2.15.1
-            """);
-    private final Value<String> file = argument("TOPOLOGY", "Topology file.");
-    private final Value<List<ServerVersion>> versions = joined(
-            "--versions V",
-            """
-            Releases, joined by commas (default: ${DEFAULT-VALUE}).""",
-            ServerVersion.class,
-            "2.9.10,2.10.27,2.11.17,2.12.8,2.12.15,2.14.5,2.15.1",
-            new VersionOption());
-    private final Value<List<DrillScenario>> scenarios = joined("--scenario S", """
-            ${COMPLETION-CANDIDATES}; joined by commas (default: ${DEFAULT-VALUE}).""", DrillScenario.class, "recover");
-    private final Value<Path> out = option("--out DIR", """
-            Directory for the reports, with one for each drill (default: ${DEFAULT-VALUE}).""", Path.of("drills"));
-    private final DrillOptions options = with(new DrillOptions());
+    @Option(
+            names = "--versions",
+            paramLabel = "V",
+            split = ",",
+            converter = VersionOption.class,
+            defaultValue = "2.9.10,2.10.27,2.11.17,2.12.8,2.12.15,2.14.5,2.15.1",
+            description = "Releases, joined by commas (default: ${DEFAULT-VALUE}).")
+    private List<ServerVersion> versions;
+
+    @Option(
+            names = "--scenario",
+            paramLabel = "S",
+            split = ",",
+            defaultValue = "recover",
+            description = "${COMPLETION-CANDIDATES}; joined by commas (default: ${DEFAULT-VALUE}).")
+    private List<DrillScenario> scenarios;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Directory for the reports, with one for each drill (default: ${DEFAULT-VALUE}).")
+    private Path reportDirectory = Path.of("drills");
+
+    @Mixin
+    private final DrillOptions options = new DrillOptions();
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        options.check(scenarios.get(), versions.get());
+        options.check(scenarios, versions);
         var reports = new ArrayList<DrillReport>();
         try {
-            for (ServerVersion version : versions.get()) {
-                for (DrillScenario s : scenarios.get()) {
-                    reports.add(new DrillRun(console, DrillPlace.PROGRAM, options.request(), file.get(), version)
-                            .run(s, out.get().resolve("drill-" + version + "-" + s)));
+            for (ServerVersion version : versions) {
+                for (DrillScenario s : scenarios) {
+                    reports.add(new DrillRun(console, Main.asProgram(), options.request(), topologyFile, version)
+                            .run(s, reportDirectory.resolve("drill-" + version + "-" + s)));
                 }
             }
-            Files.writeString(out.get().resolve("junit.xml"), DrillJunit.render(reports), StandardCharsets.UTF_8);
-            Files.writeString(out.get().resolve("drills.json"), DrillView.json(reports), StandardCharsets.UTF_8);
+            Files.writeString(reportDirectory.resolve("junit.xml"), DrillJunit.render(reports), StandardCharsets.UTF_8);
+            Files.writeString(reportDirectory.resolve("drills.json"), DrillView.json(reports), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw CommandExitException.unwritten(out.get(), e);
+            throw CommandExitException.unwritten(reportDirectory, e);
         }
-        return options.place.show(console, reports);
+        return options.labOptions.show(console, reports);
     }
 }

@@ -1,6 +1,5 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.drill.CommandLineProgram;
 import io.stretchc.application.drill.DrillRequest;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -10,26 +9,30 @@ import io.stretchc.drill.report.DrillReport;
 import io.stretchc.driver.process.LocalServerException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** The options of every drill: where its lab runs, and how the result is shown. */
-final class DrillPlace extends Options {
-    /** This program, which drills run as a person does. */
-    static final CommandLineProgram PROGRAM = new CommandLineProgram(Main.class, Main::run);
+/** The options of all drill commands: the network of the lab, whether to keep it, and the output format. */
+final class DrillPlace {
 
-    final LabNetworkOptions network = with(new LabNetworkOptions());
-    private final Value<Boolean> keep = flag("--keep", "Leave the lab running.");
-    final Value<ViewFormat> format = option("--format F", "text or json (default: text).", ViewFormat.text);
+    @Mixin
+    final LabNetworkOptions network = new LabNetworkOptions();
 
-    /** Shows the results of several drills. */
+    @Option(names = "--keep", description = "Leave the lab running.")
+    private boolean keep;
+
+    @Option(names = "--format", paramLabel = "F", description = "text or json (default: text).")
+    ViewFormat format = ViewFormat.text;
+
+    /** Prints the results of several drills, and returns the exit code for them. */
     ExitCode show(Console console, List<DrillReport> reports) {
-        format.get().print(console, () -> DrillView.json(reports), s -> DrillText.table(reports, s));
+        format.print(console, () -> DrillView.json(reports), s -> DrillText.table(reports, s));
         return reports.stream().allMatch(r -> r.outcome().good()) ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
-    /** The options as a request. */
     DrillRequest request(@Nullable String to, @Nullable String lost, boolean killApply, int rate)
             throws LocalServerException {
         return new DrillRequest(
-                to, lost, killApply, rate, network.ports.get(), network.own.get(), network.distance(), keep.get());
+                to, lost, killApply, rate, network.firstPort, network.usesNamespaces, network.distance(), keep);
     }
 }

@@ -9,36 +9,64 @@ import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc drill random}: nights of losses and changes in which anything goes wrong. */
-final class DrillRandomCommand extends Command {
-    final String help = says("""
-            Lose servers or change the cluster, at random and while more goes wrong, and recover.
+/** {@code stretchc drill random}: runs drills whose losses, changes and faults are derived from a seed. */
+@Command(
+        name = "random",
+        description = {
+            "Lose servers or change the cluster, at random and while more goes wrong, and recover.",
+            "The seed decides the streams, the loss or the changes, and the faults, so that the same"
+                    + " seed is the same night again, on any release. The drill types what `plan`, `apply` and"
+                    + " `status` suggest until the cluster is whole and as declared, and then reads every replica."
+                    + " Ends with 3 when a night lost a message that a survivor held, found no way out, or met a"
+                    + " bug."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc drill random topologies/stretch.yaml --nights 10",
+            "  stretchc drill random topologies/stretch.yaml --seed 7 --server-version 2.12.15"
+        })
+final class DrillRandomCommand extends AbstractCommand {
 
-            The seed decides the streams, the loss or the changes, and the faults, so that the same seed is the
-            same night again, on any release. The drill types what `plan`, `apply` and `status` suggest until
-            the cluster is whole and as declared, and then reads every replica. Ends with 3 when a night lost a
-            message that a survivor held, found no way out, or met a bug.
+    @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
+    private String topologyFile;
 
-              stretchc drill random topologies/stretch.yaml --nights 10
-              stretchc drill random topologies/stretch.yaml --seed 7 --server-version 2.12.15
-            """);
-    private final Value<String> file = argument("TOPOLOGY", "Topology file.");
-    private final Value<Long> seed = option("--seed S", """
-            Seed of the first night; each further night has the next number (default: ${DEFAULT-VALUE}).""", 1L);
-    private final Value<Integer> nights = option("--nights N", "Number of nights (default: ${DEFAULT-VALUE}).", 1);
-    private final Value<@Nullable ServerVersion> version = parsed("--server-version V", """
-            nats-server release to run; fetched if this machine does not have it.""", new VersionOption());
-    private final Value<Path> out = option("--out DIR", """
-            Directory for the reports, with one for each night (default: ${DEFAULT-VALUE}).""", Path.of("nights"));
-    private final DrillPlace place = with(new DrillPlace());
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            description =
+                    "Seed of the first night; each further night has the next number (default: ${DEFAULT-VALUE}).")
+    private long firstSeed = 1L;
+
+    @Option(names = "--nights", paramLabel = "N", description = "Number of nights (default: ${DEFAULT-VALUE}).")
+    private int drillCount = 1;
+
+    @Option(
+            names = "--server-version",
+            paramLabel = "V",
+            converter = VersionOption.class,
+            description = "nats-server release to run; fetched if this machine does not have it.")
+    private @Nullable ServerVersion version;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Directory for the reports, with one for each night (default: ${DEFAULT-VALUE}).")
+    private Path reportDirectory = Path.of("nights");
+
+    @Mixin
+    private final DrillPlace labOptions = new DrillPlace();
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        within(1, 10_000, nights);
+        OptionChecks.requireInRange("--nights", drillCount, 1, 10_000);
         List<DrillReport> reports = new DrillRun(
-                        console, DrillPlace.PROGRAM, place.request(null, null, false, 1), file.get(), version.get())
-                .nights(seed.get(), nights.get(), out.get());
-        return place.show(console, reports);
+                        console, Main.asProgram(), labOptions.request(null, null, false, 1), topologyFile, version)
+                .nights(firstSeed, drillCount, reportDirectory);
+        return labOptions.show(console, reports);
     }
 }

@@ -16,37 +16,45 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc explain}: the meaning of a code or of a key of the topology. */
-final class ExplainCommand extends Command {
-    final String help = says("""
-            Explain a code of `validate` or `verify` and how to fix what it reports, or a key of the topology.
-
-            Without a word, list all codes; `topology` lists the keys of the highest level.
-
-              stretchc explain QM102
-              stretchc explain sites.servers.host
-              stretchc explain --versions
-            """);
+/** {@code stretchc explain}: explains a diagnostic code, an invariant or a topology key. */
+@Command(
+        name = "explain",
+        description = {
+            "Explain a code of `validate` or `verify` and how to fix what it reports, or a key of the" + " topology.",
+            "Without a word, list all codes; `topology` lists the keys of the highest level."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {"  stretchc explain QM102", "  stretchc explain sites.servers.host", "  stretchc explain --versions"})
+final class ExplainCommand extends AbstractCommand {
     private static final String TOPOLOGY = "topology";
-    private final Value<@Nullable String> name =
-            add(next("CODE|KEY", "A code, such as QM102 or IV101, or a key, such as sites.servers.host.", "")
-                    .type(String.class)
-                    .arity("0..1")
-                    .completionCandidates(ExplainCommand::words));
-    private final Value<Boolean> versions =
-            flag("--versions", "List the facts in which releases of nats-server differ, with the evidence.");
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "CODE|KEY",
+            completionCandidates = Terms.class,
+            description = "A code, such as QM102 or IV101, or a key, such as sites.servers.host.")
+    private @Nullable String term;
+
+    @Option(
+            names = "--versions",
+            description = "List the facts in which releases of nats-server differ, with the evidence.")
+    private boolean listsVersions;
 
     @Override
     ExitCode run(Console console) {
-        if (versions.get()) {
-            if (name.get() != null) {
+        if (listsVersions) {
+            if (term != null) {
                 return console.end(ExitCode.USAGE, "--versions takes no code.");
             }
             console.print(Explanation.ofReleases(console.screen()));
             return ExitCode.OK;
         }
-        if (name.get() == null) {
+        if (term == null) {
             for (Code code : Code.values()) {
                 console.out().printf(Locale.ROOT, "%s  %-7s  %s%n", code, code.severity(), code.title());
             }
@@ -55,23 +63,23 @@ final class ExplainCommand extends Command {
             }
             return ExitCode.OK;
         }
-        String wanted = name.get().toUpperCase(Locale.ROOT);
+        String wanted = term.toUpperCase(Locale.ROOT);
         if (codes().anyMatch(wanted::equals)) {
             console.print(console.screen().page(Resources.explained(wanted)));
             return ExitCode.OK;
         }
         if (!wanted.matches("[A-Z]{2}\\d+")) {
-            return key(console, name.get());
+            return key(console, term);
         }
         String hint = Nearest.question(wanted, codes().toList());
         return console.end(
                 ExitCode.USAGE,
-                "there is no code " + Messages.of(name.get()) + "." + hint + " `stretchc explain` lists all codes.");
+                "there is no code " + Messages.of(term) + "." + hint + " `stretchc explain` lists all codes.");
     }
 
     private static ExitCode key(Console console, String name) {
         TopologyKey topology = Resources.topologySchema().explained();
-        // as in messages, which number the entries of lists
+        // Accept a path as diagnostics print it, with list indexes.
         String path = name.replaceAll("\\[\\d*]", "").replaceFirst("^" + TOPOLOGY + "[.]", "");
         Optional<TopologyKey> key = path.equals(TOPOLOGY)
                 ? Optional.of(topology)
@@ -80,7 +88,7 @@ final class ExplainCommand extends Command {
             console.print(Explanation.of(key.get(), console.screen()));
             return ExitCode.OK;
         }
-        List<String> like = like(topology, path);
+        List<String> like = suggestKeys(topology, path);
         return console.end(
                 ExitCode.USAGE,
                 "there is no key " + Messages.of(name) + ". "
@@ -89,19 +97,19 @@ final class ExplainCommand extends Command {
                                 : "Did you mean " + Messages.all(like) + "?"));
     }
 
-    /** The keys that end with this one, or with the known one to which it is nearest. */
-    private static List<String> like(TopologyKey topology, String path) {
-        List<String> all = topology.all().map(TopologyKey::path).toList();
-        List<String> ending = ending(all, path);
-        return !ending.isEmpty()
-                ? ending
-                : Nearest.to(
-                                path,
-                                Stream.concat(all.stream(), all.stream().map(k -> k.substring(k.lastIndexOf('.') + 1)))
-                                        .distinct()
-                                        .toList())
-                        .map(near -> ending(all, near))
-                        .orElse(List.of());
+    /** Finds the keys that end with this path, or else with the most similar known path or key name. */
+    private static List<String> suggestKeys(TopologyKey root, String path) {
+        List<String> paths = root.all().map(TopologyKey::path).toList();
+        List<String> exactMatches = ending(paths, path);
+        if (!exactMatches.isEmpty()) {
+            return exactMatches;
+        }
+        Stream<String> lastSegments = paths.stream().map(known -> known.substring(known.lastIndexOf('.') + 1));
+        List<String> candidates =
+                Stream.concat(paths.stream(), lastSegments).distinct().toList();
+        return Nearest.to(path, candidates)
+                .map(nearest -> ending(paths, nearest))
+                .orElse(List.of());
     }
 
     private static List<String> ending(List<String> all, String path) {
@@ -114,10 +122,13 @@ final class ExplainCommand extends Command {
                 Arrays.stream(Invariant.values()).map(Invariant::name));
     }
 
-    /** What the completion of a shell offers. */
-    private static Iterator<String> words() {
-        Stream<TopologyKey> keys = Resources.topologySchema().explained().all();
-        return Stream.concat(codes(), Stream.concat(Stream.of(TOPOLOGY), keys.map(TopologyKey::path)))
-                .iterator();
+    /** The codes and keys that shell completion offers. */
+    static final class Terms implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            Stream<String> keys = Resources.topologySchema().explained().all().map(TopologyKey::path);
+            return Stream.concat(codes(), Stream.concat(Stream.of(TOPOLOGY), keys))
+                    .iterator();
+        }
     }
 }

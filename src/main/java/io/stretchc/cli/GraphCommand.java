@@ -6,29 +6,36 @@ import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.render.MermaidGraph;
 import io.stretchc.render.SvgGraph;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc graph}: a topology as a picture. */
-final class GraphCommand extends Command {
+@Command(
+        name = "graph",
+        description = "Draw the sites, servers, placements, leaf clusters and gateways of a topology.",
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc graph topologies/stretch.yaml   # for a mermaid block in Markdown",
+            "  stretchc graph topologies/stretch.yaml --format svg > stretch.svg"
+        })
+final class GraphCommand extends AbstractCommand {
     /** The formats of a picture. */
     enum Format {
         mermaid,
         svg
     }
 
-    final String help = says("""
-            Draw the sites, servers, placements, leaf clusters and gateways of a topology.
+    @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
+    private String topologyFile;
 
-              stretchc graph topologies/stretch.yaml   # for a mermaid block in Markdown
-              stretchc graph topologies/stretch.yaml --format svg > stretch.svg
-            """);
-    private final Value<String> file = argument("TOPOLOGY", "Topology file.");
-    private final Value<Format> format =
-            option("--format F", "mermaid or svg (default: ${DEFAULT-VALUE}).", Format.mermaid);
+    @Option(names = "--format", paramLabel = "F", description = "mermaid or svg (default: ${DEFAULT-VALUE}).")
+    private Format format = Format.mermaid;
 
     @Override
     ExitCode run(Console console) {
-        ResolvedTopology topology = TopologyLoader.read(console, file.get(), null);
-        console.print(format.get() == Format.svg ? SvgGraph.render(topology) : MermaidGraph.render(topology));
+        ResolvedTopology topology = TopologyLoader.read(console, topologyFile, null);
+        console.print(format == Format.svg ? SvgGraph.render(topology) : MermaidGraph.render(topology));
         return ExitCode.OK;
     }
 }

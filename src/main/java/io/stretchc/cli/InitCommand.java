@@ -18,9 +18,21 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc init}: a first topology. */
-final class InitCommand extends Command {
+@Command(
+        name = "init",
+        description = {
+            "Write a commented topology to start from. Never overwrites a file.",
+            "Also writes topology.schema.json beside it, with which editors complete and explain its"
+                    + " keys, and a .gitignore that keeps journals and copies of stores out of the repository."
+        },
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc init topology.yaml --cluster ORDERS --sites us,emea --servers 3 --server-version 2.10.27")
+final class InitCommand extends AbstractCommand {
     private static final String NAME = "[A-Za-z][A-Za-z0-9_-]{0,62}";
     private static final String GITIGNORE = """
             # Written by `stretchc apply`. Copies of stores contain messages.
@@ -32,43 +44,55 @@ final class InitCommand extends Command {
             /drill-*/
             /data/
             """;
-    final String help = says("""
-            Write a commented topology to start from. Never overwrites a file.
 
-            Also writes topology.schema.json beside it, with which editors complete and explain its keys, and a
-            .gitignore that keeps journals and copies of stores out of the repository.
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "File to write (default: standard output).")
+    private @Nullable String outputFile;
 
-              stretchc init topology.yaml --cluster ORDERS --sites us,emea --servers 3 --server-version 2.10.27
-            """);
-    private final Value<@Nullable String> file = optional("FILE", "File to write (default: standard output).");
-    private final Value<String> cluster =
-            option("--cluster NAME", "Name of the cluster (default: STRETCH).", "STRETCH");
-    private final Value<List<String>> sites =
-            joined("--sites S,S", "Names of the sites (default: east,west).", String.class, "east,west");
-    private final Value<Integer> servers = option("--servers N", "Servers per site (default: 3).", 3);
-    private final Value<ServerVersion> version =
-            parsed("--server-version V", "Version of nats-server (default: 2.12.15).", new VersionOption(), "2.12.15");
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Name of the cluster (default: STRETCH).")
+    private String cluster = "STRETCH";
+
+    @Option(
+            names = "--sites",
+            paramLabel = "S,S",
+            hideParamSyntax = true,
+            split = ",",
+            defaultValue = "east,west",
+            description = "Names of the sites (default: east,west).")
+    private List<String> sites;
+
+    @Option(names = "--servers", paramLabel = "N", description = "Servers per site (default: 3).")
+    private int serversPerSite = 3;
+
+    @Option(
+            names = "--server-version",
+            paramLabel = "V",
+            converter = VersionOption.class,
+            defaultValue = "2.12.15",
+            description = "Version of nats-server (default: 2.12.15).")
+    private ServerVersion version;
 
     @Override
     ExitCode run(Console console) {
-        boolean named = cluster.get().matches(NAME) && sites.get().stream().allMatch(s -> s.matches(NAME));
-        if (!named || new TreeSet<>(sites.get()).size() != sites.get().size()) {
+        boolean named = cluster.matches(NAME) && sites.stream().allMatch(s -> s.matches(NAME));
+        if (!named || new TreeSet<>(sites).size() != sites.size()) {
             return console.end(
                     ExitCode.USAGE,
                     "names of clusters and sites must be different, begin with a letter, and contain only letters,"
                             + " digits, `_` and `-`.");
         }
-        within(1, 100, servers);
-        if (sites.get().size() > 20) {
+        OptionChecks.requireInRange("--servers", serversPerSite, 1, 100);
+        if (sites.size() > 20) {
             return console.end(ExitCode.USAGE, "there can be at most 20 sites.");
         }
-        if (version.get().major() != 2 || !ServerFact.SUPPORTED.isTrueFor(version.get())) {
+        if (version.major() != 2 || !ServerFact.SUPPORTED.isTrueFor(version)) {
             return console.end(ExitCode.USAGE, "--server-version must be 2.9 or a later 2.x.");
         }
-        String text = new Scaffold(
-                        cluster.get(), sites.get(), servers.get(), version.get().toString())
-                .render(Resources.templates());
-        String name = file.get();
+        String text = new Scaffold(cluster, sites, serversPerSite, version.toString()).render(Resources.templates());
+        String name = outputFile;
         if (name == null || name.equals("-")) {
             console.print(text);
             return ExitCode.OK;

@@ -25,30 +25,47 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code stretchc lab audit}: compares what a load was promised with what every replica has. */
-final class LabAuditCommand extends Command {
+@Command(
+        name = "audit",
+        description = {
+            "Read the messages of `lab load` back from every replica that can be read, and compare them"
+                    + " with the ledger.",
+            "Reports which acknowledged messages are lost (before, between or after those that are"
+                    + " left), stored twice or never sent, which replicas differ from the leader, and which ack"
+                    + " floors went back; the RPO in messages and seconds, and how long each stream acknowledged"
+                    + " nothing. Ends with 3 if a promise was broken, with 6 if a stream could not be read."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc lab audit topologies/stretch.yaml --ledger night.jsonl",
+            "  stretchc lab audit --context local --ledger night.jsonl --format json"
+        })
+final class LabAuditCommand extends AbstractCommand {
     /** The time limit for reading a stream, unless the patience is longer. */
     private static final Duration ONE_READING = Duration.ofSeconds(10);
 
-    final String help = says("""
-            Read the messages of `lab load` back from every replica that can be read, and compare them with the
-            ledger.
+    @Mixin
+    private final LabTarget target = new LabTarget();
 
-            Reports which acknowledged messages are lost (before, between or after those that are left), stored
-            twice or never sent, which replicas differ from the leader, and which ack floors went back; the RPO
-            in messages and seconds, and how long each stream acknowledged nothing. Ends with 3 if a promise was
-            broken, with 6 if a stream could not be read.
+    @Option(names = "--ledger", paramLabel = "FILE", required = true, description = "The ledger of the load.")
+    private String ledgerFile;
 
-              stretchc lab audit topologies/stretch.yaml --ledger night.jsonl
-              stretchc lab audit --context local --ledger night.jsonl --format json
-            """);
-    private final LabTarget target = with(new LabTarget());
-    private final Value<String> ledger = needed("--ledger FILE", "The ledger of the load.");
-    private final Value<ViewFormat> format = option("--format F", "text or json (default: text).", ViewFormat.text);
-    private final Value<Duration> patience = parsed("--patience TIME", """
-            How long to wait for leaders, and for replicas that are behind or differ (default:
-            ${DEFAULT-VALUE}).""", new DurationOption(), "20s");
+    @Option(names = "--format", paramLabel = "F", description = "text or json (default: text).")
+    private ViewFormat format = ViewFormat.text;
+
+    @Option(
+            names = "--patience",
+            paramLabel = "TIME",
+            converter = DurationOption.class,
+            defaultValue = "20s",
+            description = "How long to wait for leaders, and for replicas that are behind or differ (default:"
+                    + " ${DEFAULT-VALUE}).")
+    private Duration settleTimeout;
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
@@ -60,25 +77,25 @@ final class LabAuditCommand extends Command {
             if (report.elsewhere(seen.cluster())) {
                 return console.end(
                         ExitCode.REFUSED,
-                        "the ledger " + Messages.of(ledger.get()) + " belongs to the cluster "
+                        "the ledger " + Messages.of(ledgerFile) + " belongs to the cluster "
                                 + Messages.of(book.header().cluster()) + ", but this cluster is "
                                 + Messages.of(seen.cluster())
                                 + "; name the topology, the context or a server of "
                                 + Messages.of(book.header().cluster()) + ".");
             }
-            format.get().print(console, () -> AuditView.json(report), s -> AuditText.of(report, s));
+            format.print(console, () -> AuditView.json(report), s -> AuditText.of(report, s));
             return switch (report.verdict()) {
                 case KEPT -> ExitCode.OK;
                 case BROKEN -> ExitCode.DIFFERENT;
                 case OPEN -> ExitCode.UNREACHABLE;
             };
         } catch (LedgerException e) {
-            return console.end(ExitCode.INVALID, "the ledger " + Messages.of(ledger.get()) + ": " + e.getMessage());
+            return console.end(ExitCode.INVALID, "the ledger " + Messages.of(ledgerFile) + ": " + e.getMessage());
         }
     }
 
     private LedgerIndex book() throws LedgerException {
-        try (InputStream in = InputFile.open(ledger.get())) {
+        try (InputStream in = InputFile.open(ledgerFile)) {
             return new LedgerCodec().read(in);
         } catch (IOException e) {
             throw new LedgerException("It cannot be read: " + e.getMessage() + ".");
@@ -96,12 +113,12 @@ final class LabAuditCommand extends Command {
             throws QueryFault, CredentialsException {
         LabTarget.Account account =
                 target.account(console, topology, book.header().account());
-        long end = System.nanoTime() + patience.get().toNanos();
+        long end = System.nanoTime() + settleTimeout.toNanos();
         var copies = new ArrayList<StreamCopies>();
         try (var reader = CopyReader.connect(account.login())) {
             for (Header.Stream stream : book.header().streams()) {
                 copies.add(reader.read(
-                        book, stream, patience.get().compareTo(ONE_READING) > 0 ? patience.get() : ONE_READING));
+                        book, stream, settleTimeout.compareTo(ONE_READING) > 0 ? settleTimeout : ONE_READING));
             }
             AuditReport report = Audit.of(book, copies);
             String cluster = reader.cluster();
@@ -118,7 +135,7 @@ final class LabAuditCommand extends Command {
                 }
                 report = Audit.of(book, copies);
             }
-            return new Seen(Audit.of(book, CopyCounts.added(new SystemClock(), copies, account, topology)), cluster);
+            return new Seen(Audit.of(book, CopyCounts.added(console.clock(), copies, account, topology)), cluster);
         }
     }
 

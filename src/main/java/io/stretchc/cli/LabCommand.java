@@ -2,43 +2,41 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Command;
 
-/** {@code stretchc lab}: real local servers. */
-final class LabCommand extends Command {
-    final String help = says("""
-            Run topologies as real nats-server processes on this machine, and break them on purpose.
-
-              stretchc lab up topologies/stretch.yaml
-              stretchc lab kill us
-              stretchc status topologies/stretch.yaml
-              stretchc lab down
-            """);
-
-    @Override
-    CommandSpec spec() {
-        spec.usageMessage().synopsisSubcommandLabel("COMMAND");
-        return spec.addSubcommand("up", new LabUpCommand().spec())
-                .addSubcommand("status", new LabStatusCommand().spec())
-                .addSubcommand("logs", new LabLogsCommand().spec())
-                .addSubcommand("env", new LabEnvCommand().spec())
-                .addSubcommand("stop", new LabStopCommand().spec())
-                .addSubcommand("start", new LabStartCommand().spec())
-                .addSubcommand("kill", new LabKillCommand().spec())
-                .addSubcommand("wipe", new LabWipeCommand().spec())
-                .addSubcommand("fill", new LabFillCommand().spec())
-                .addSubcommand("partition", new LabPartitionCommand().spec())
-                .addSubcommand("heal", new LabHealCommand().spec())
-                .addSubcommand("run", new LabRunCommand().spec())
-                .addSubcommand("load", new LabLoadCommand().spec())
-                .addSubcommand("audit", new LabAuditCommand().spec())
-                .addSubcommand("down", new LabDownCommand().spec())
-                .addSubcommand("fetch", new LabFetchCommand().spec());
-    }
+/** {@code stretchc lab}: groups the commands that run topologies as local processes. */
+@Command(
+        name = "lab",
+        description = "Run topologies as real nats-server processes on this machine, and break them on purpose.",
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc lab up topologies/stretch.yaml",
+            "  stretchc lab kill us",
+            "  stretchc status topologies/stretch.yaml",
+            "  stretchc lab down"
+        },
+        subcommands = {
+            LabUpCommand.class,
+            LabStatusCommand.class,
+            LabLogsCommand.class,
+            LabEnvCommand.class,
+            LabStopCommand.class,
+            LabStartCommand.class,
+            LabKillCommand.class,
+            LabWipeCommand.class,
+            LabFillCommand.class,
+            LabPartitionCommand.class,
+            LabHealCommand.class,
+            LabRunCommand.class,
+            LabLoadCommand.class,
+            LabAuditCommand.class,
+            LabDownCommand.class,
+            LabFetchCommand.class
+        })
+final class LabCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        throw new ParameterException(spec.commandLine(), "A command is missing.");
+        throw new UsageException("A command is missing.");
     }
 }

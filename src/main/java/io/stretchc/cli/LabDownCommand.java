@@ -8,28 +8,36 @@ import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc lab down}: the end of a lab. */
-final class LabDownCommand extends LabAction {
-    final String help = says("""
-            End every process of a lab, and delete its stores, configurations and networks.
+/** {@code stretchc lab down}: stops all servers of a lab and deletes it. */
+@Command(
+        name = "down",
+        description = "End every process of a lab, and delete its stores, configurations and networks.",
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc lab down")
+final class LabDownCommand extends AbstractCommand {
 
-              stretchc lab down
-            """);
+    @Mixin
+    private final LabSelection selection = new LabSelection();
 
-    LabDownCommand() {
-        super("0..1", "[TOPOLOGY]", "Topology of the lab.");
-    }
+    @Parameters(arity = "0..1", paramLabel = "[TOPOLOGY]", hideParamSyntax = true, description = "Topology of the lab.")
+    private List<String> arguments = List.of();
 
-    /** Also removes a lab that is named and whose state is damaged or gone: its directory shows which processes belong to it. */
+    /** Also removes a named lab whose state file is damaged or missing; its directory identifies its processes. */
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        try {
-            return super.run(console);
+        try (Lab lab = selection.selectWithoutTargets(console, arguments).open(console)) {
+            int endedProcesses = lab.down();
+            console.println(
+                    "lab " + lab.state().name() + ": " + endedProcesses + " processes ended, everything deleted");
+            return ExitCode.OK;
         } catch (LocalServerException e) {
-            Optional<LabName> name = selection.name().flatMap(LabName::parse);
+            Optional<LabName> name = selection.labName().flatMap(LabName::parse);
             LabHome home = LabHome.of(console.environment());
-            if (name.isEmpty() || !home.exists(name.get()) || intact(home, name.get())) {
+            if (name.isEmpty() || !home.exists(name.get()) || hasReadableState(home, name.get())) {
                 throw e;
             }
             console.println("lab " + name.get() + ": " + home.clear(name.get())
@@ -38,17 +46,11 @@ final class LabDownCommand extends LabAction {
         }
     }
 
-    private static boolean intact(LabHome home, LabName name) {
+    private static boolean hasReadableState(LabHome home, LabName name) {
         try {
             return home.find(name).isPresent();
         } catch (LocalServerException e) {
             return false;
         }
-    }
-
-    @Override
-    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
-        int ended = lab.down();
-        console.println("lab " + lab.state().name() + ": " + ended + " processes ended, everything deleted");
     }
 }

@@ -1,6 +1,5 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.driver.process.LocalServer;
@@ -11,29 +10,41 @@ import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc lab env}: the login to a lab, for other tools. */
-final class LabEnvCommand extends Command {
-    final String help = says("""
-            Print the environment variables with which the nats CLI logs in to an account of a lab, for a shell
-            to read.
+/** {@code stretchc lab env}: prints the credentials of a lab as shell variables for the nats CLI. */
+@Command(
+        name = "env",
+        description = {
+            "Print the environment variables with which the nats CLI logs in to an account of a lab,"
+                    + " for a shell to read.",
+            "They contain the lab's password, which is useless outside this machine."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc lab env",
+            "  eval \"$(stretchc lab env)\" && nats server report jetstream",
+            "  eval \"$(stretchc lab env --account acc1)\" && nats stream ls"
+        })
+final class LabEnvCommand extends AbstractCommand {
 
-            They contain the lab's password, which is useless outside this machine.
+    @Parameters(arity = "0..1", paramLabel = "[TOPOLOGY]", hideParamSyntax = true, description = "Topology of the lab.")
+    private List<String> arguments = List.of();
 
-              stretchc lab env
-              eval "$(stretchc lab env)" && nats server report jetstream
-              eval "$(stretchc lab env --account acc1)" && nats stream ls
-            """);
-    private final Value<List<String>> topology = arguments("0..1", "[TOPOLOGY]", "Topology of the lab.");
-    private final Value<@Nullable String> account =
-            text("--account ACCOUNT", "The account (default: the system account).");
-    private final LabSelection selection = with(new LabSelection());
+    @Option(names = "--account", paramLabel = "ACCOUNT", description = "The account (default: the system account).")
+    private @Nullable String account;
+
+    @Mixin
+    private final LabSelection selection = new LabSelection();
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        LabState lab = selection.only(LabCatalog.of(console.environment()), topology.get());
+        LabState lab = selection.selectWithoutTargets(console, arguments).state();
         LabState.Cluster cluster = lab.backbone();
-        String name = account.get() == null ? cluster.system() : account.get();
+        String name = account == null ? cluster.system() : account;
         if (!name.equals(cluster.system()) && !cluster.accounts().contains(name)) {
             throw LocalServerException.invalid("The lab has no account " + Messages.of(name) + "; it has "
                     + Messages.of(cluster.system()) + " and " + Messages.all(cluster.accounts()) + ".");

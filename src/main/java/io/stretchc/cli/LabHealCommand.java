@@ -1,24 +1,33 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc lab heal}: the end of a partition. */
-final class LabHealCommand extends LabAction {
-    final String help = says("""
-            Undo all cuts that `lab partition` made.
+/** {@code stretchc lab heal}: ends all network partitions of a lab. */
+@Command(
+        name = "heal",
+        description = "Undo all cuts that `lab partition` made.",
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc lab heal")
+final class LabHealCommand extends AbstractCommand {
 
-              stretchc lab heal
-            """);
+    @Mixin
+    private final LabSelection selection = new LabSelection();
 
-    LabHealCommand() {
-        super("0..1", "[TOPOLOGY]", "Topology of the lab.");
-    }
+    @Parameters(arity = "0..1", paramLabel = "[TOPOLOGY]", hideParamSyntax = true, description = "Topology of the lab.")
+    private List<String> arguments = List.of();
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
-        console.println(lab.heal() == 0 ? "nothing was cut" : "all cuts undone");
+    ExitCode run(Console console) throws LocalServerException {
+        try (Lab lab = selection.selectWithoutTargets(console, arguments).open(console)) {
+            console.println(lab.heal() == 0 ? "nothing was cut" : "all cuts undone");
+        }
+        return ExitCode.OK;
     }
 }

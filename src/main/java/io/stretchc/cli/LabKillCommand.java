@@ -1,23 +1,33 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.Targets;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code stretchc lab kill}: kills servers. */
-final class LabKillCommand extends LabAction {
-    final String help = says("""
-            Kill servers at once (SIGKILL), as a power cut would. Their stores stay.
-
-              stretchc lab kill us
-              stretchc lab kill us_1,us_2
-            """);
+@Command(
+        name = "kill",
+        description = "Kill servers at once (SIGKILL), as a power cut would. Their stores stay.",
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {"  stretchc lab kill us", "  stretchc lab kill us_1,us_2"})
+final class LabKillCommand extends AbstractCommand {
+    @Mixin
+    private final LabServerArguments arguments = new LabServerArguments();
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
-        say(console, "killed", Processes.kill(new Targets(lab.state()).everything(named)), "none of them was running");
+    ExitCode run(Console console) throws LocalServerException {
+        SelectedLab selected = arguments.select(console);
+        try (Lab lab = selected.open(console)) {
+            List<LocalServer> servers = new Targets(lab.state()).everything(selected.arguments());
+            LabOutput.printServers(console, "killed", Processes.kill(servers), "none of them was running");
+        }
+        return ExitCode.OK;
     }
 }

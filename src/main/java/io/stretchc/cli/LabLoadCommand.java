@@ -32,47 +32,96 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code stretchc lab load}: sends messages at a steady rate, and records in a ledger what became of each. */
-final class LabLoadCommand extends Command {
+@Command(
+        name = "load",
+        description = {
+            "Send messages to streams of every kind at a steady rate, and record in a ledger what" + " became of each.",
+            "The writers of each site connect to the servers of their own site first. Streams that are"
+                    + " missing are created: LOAD_R1, LOAD_R3, KV_LOAD (a key-value bucket) and LOAD_WQ (a work"
+                    + " queue). After Ctrl-C the load ends properly, with a complete ledger. `lab audit` then"
+                    + " checks whether the cluster kept what it acknowledged."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc lab load topologies/stretch.yaml --for 1m --rate 500 --ledger night.jsonl",
+            "  stretchc lab load topologies/stretch.yaml --streams r3,kv --tag ha:1 --stream foo",
+            "  stretchc lab audit topologies/stretch.yaml --ledger night.jsonl"
+        })
+final class LabLoadCommand extends AbstractCommand {
     private static final Duration GIVE_UP = Duration.ofSeconds(60);
-    final String help = says("""
-            Send messages to streams of every kind at a steady rate, and record in a ledger what became of each.
 
-            The writers of each site connect to the servers of their own site first. Streams that are missing
-            are created: LOAD_R1, LOAD_R3, KV_LOAD (a key-value bucket) and LOAD_WQ (a work queue). After Ctrl-C
-            the load ends properly, with a complete ledger. `lab audit` then checks whether the cluster kept
-            what it acknowledged.
+    @Mixin
+    private final LabTarget target = new LabTarget();
 
-              stretchc lab load topologies/stretch.yaml --for 1m --rate 500 --ledger night.jsonl
-              stretchc lab load topologies/stretch.yaml --streams r3,kv --tag ha:1 --stream foo
-              stretchc lab audit topologies/stretch.yaml --ledger night.jsonl
-            """);
-    private final LabTarget target = with(new LabTarget());
-    private final Value<Duration> length = parsed("--for TIME", """
-            How long to send, such as 30s or 5m (default: ${DEFAULT-VALUE}).""", new DurationOption(), "30s");
-    private final Value<Integer> rate =
-            option("--rate N", "Messages per second, of all writers together (default: ${DEFAULT-VALUE}).", 300);
-    private final Value<@Nullable Path> ledger =
-            path("--ledger FILE", "The ledger, a new file (default: load-RUN.jsonl).");
-    private final Value<Integer> writers =
-            option("--writers N", "Writers for each site and stream (default: ${DEFAULT-VALUE}).", 1);
-    private final Value<List<String>> kinds = joined("--streams KINDS", """
-            Its own streams: r1, r3, kv, wq, or none (default: ${DEFAULT-VALUE}).""", String.class, "r1,r3,kv,wq");
-    private final Value<List<String>> existing =
-            texts("--stream NAME", "An existing stream to load as well; may be repeated.");
-    private final Value<List<String>> tags =
-            texts("--tag TAG", "Create streams only on servers with this tag; may be repeated.");
-    private final Value<Duration> deadline = parsed("--deadline TIME", """
-            How long an attempt waits for its ack (default: ${DEFAULT-VALUE}).""", new DurationOption(), "2s");
-    private final Value<Duration> drain = parsed("--drain TIME", """
-            How long to wait at the end for acks that are still open (default: ${DEFAULT-VALUE}).""", new DurationOption(), "60s");
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            converter = DurationOption.class,
+            defaultValue = "30s",
+            description = "How long to send, such as 30s or 5m (default: ${DEFAULT-VALUE}).")
+    private Duration duration;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Messages per second, of all writers together (default: ${DEFAULT-VALUE}).")
+    private int rate = 300;
+
+    @Option(names = "--ledger", paramLabel = "FILE", description = "The ledger, a new file (default: load-RUN.jsonl).")
+    private @Nullable Path ledgerFile;
+
+    @Option(
+            names = "--writers",
+            paramLabel = "N",
+            description = "Writers for each site and stream (default: ${DEFAULT-VALUE}).")
+    private int writers = 1;
+
+    @Option(
+            names = "--streams",
+            paramLabel = "KINDS",
+            split = ",",
+            defaultValue = "r1,r3,kv,wq",
+            description = "Its own streams: r1, r3, kv, wq, or none (default: ${DEFAULT-VALUE}).")
+    private List<String> builtInStreams;
+
+    @Option(
+            names = "--stream",
+            paramLabel = "NAME",
+            description = "An existing stream to load as well; may be repeated.")
+    private List<String> existingStreams = List.of();
+
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            description = "Create streams only on servers with this tag; may be repeated.")
+    private List<String> tags = List.of();
+
+    @Option(
+            names = "--deadline",
+            paramLabel = "TIME",
+            converter = DurationOption.class,
+            defaultValue = "2s",
+            description = "How long an attempt waits for its ack (default: ${DEFAULT-VALUE}).")
+    private Duration ackTimeout;
+
+    @Option(
+            names = "--drain",
+            paramLabel = "TIME",
+            converter = DurationOption.class,
+            defaultValue = "60s",
+            description = "How long to wait at the end for acks that are still open (default: ${DEFAULT-VALUE}).")
+    private Duration drainTimeout;
 
     @Override
     ExitCode run(Console console) throws StretchcException {
         checkUsage();
         String run = Long.toString(InstantSource.system().millis(), 36);
-        Path file = Objects.requireNonNullElse(ledger.get(), Path.of("load-" + run + ".jsonl"));
+        Path file = Objects.requireNonNullElse(ledgerFile, Path.of("load-" + run + ".jsonl"));
         try {
             return load(console, target.topology(console), run, file);
         } catch (FileAlreadyExistsException e) {
@@ -87,15 +136,15 @@ final class LabLoadCommand extends Command {
     }
 
     private void checkUsage() {
-        within(1, 100_000, rate);
-        within(1, 200, writers);
-        for (String kind : kinds.get()) {
+        OptionChecks.requireInRange("--rate", rate, 1, 100_000);
+        OptionChecks.requireInRange("--writers", writers, 1, 200);
+        for (String kind : builtInStreams) {
             if (!List.of("r1", "r3", "kv", "wq", "none").contains(kind)) {
-                throw misuse(Messages.of(kind) + " is not one of the streams r1, r3, kv, wq.");
+                throw new UsageException(Messages.of(kind) + " is not one of the streams r1, r3, kv, wq.");
             }
         }
         if (setups(3).isEmpty()) {
-            throw misuse("there is no stream to send to; name one with --streams or --stream.");
+            throw new UsageException("there is no stream to send to; name one with --streams or --stream.");
         }
     }
 
@@ -109,12 +158,12 @@ final class LabLoadCommand extends Command {
                 account.name(),
                 LoadSites.of(lab, topology, account.login()),
                 setups(Math.max(1, Math.min(3, servers))),
-                writers.get(),
-                rate.get(),
-                length.get(),
-                deadline.get(),
+                writers,
+                rate,
+                duration,
+                ackTimeout,
                 GIVE_UP,
-                drain.get());
+                drainTimeout);
         SortedMap<String, Counted> counted;
         try (var wire = JnatsLoadTransport.connect(account.login(), run);
                 var journal = LedgerFile.create(file)) {
@@ -169,7 +218,7 @@ final class LabLoadCommand extends Command {
         return String.format(
                 Locale.ROOT,
                 "%s, %d sent, %d acked, %d late, %d refused, %d open",
-                p.draining() ? "draining" : Math.max(0, length.get().toSeconds() - p.elapsed()) + " s to go",
+                p.draining() ? "draining" : Math.max(0, duration.toSeconds() - p.elapsed()) + " s to go",
                 all.attempts(),
                 all.acks(),
                 all.timeouts(),
@@ -184,10 +233,10 @@ final class LabLoadCommand extends Command {
         own.put("r3", setup("LOAD_R3", StreamKind.LOG, "load.r3.*", replicas));
         own.put("kv", setup("KV_LOAD", StreamKind.LATEST, "$KV.LOAD.>", replicas));
         own.put("wq", setup("LOAD_WQ", StreamKind.QUEUE, "load.wq.*", replicas));
-        own.keySet().retainAll(kinds.get());
+        own.keySet().retainAll(builtInStreams);
         return Stream.concat(
                         own.values().stream(),
-                        existing.get().stream()
+                        existingStreams.stream()
                                 .distinct()
                                 .map(n -> new StreamSetup(n, StreamKind.LOG, List.of(), 0, List.of(), false, true)))
                 .toList();
@@ -195,6 +244,6 @@ final class LabLoadCommand extends Command {
 
     private StreamSetup setup(String name, StreamKind kind, String subject, int replicas) {
         boolean consumer = kind != StreamKind.LATEST;
-        return new StreamSetup(name, kind, List.of(subject), replicas, tags.get(), true, consumer);
+        return new StreamSetup(name, kind, List.of(subject), replicas, tags, true, consumer);
     }
 }

@@ -7,35 +7,59 @@ import io.stretchc.language.topology.Age;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options for the networks of a lab, and for the distance between its sites. */
-final class LabNetworkOptions extends Options {
-    final Value<@Nullable Integer> ports = number("--ports FIRST", """
-            Use ports from this one upwards, instead of those of the topology.""");
-    final Value<Boolean> own = flag("--netns", """
-            Give every server a network namespace, so that `lab partition` works; needs Linux and root.""");
-    private final Value<@Nullable Duration> delay = parsed("--delay TIME", """
-            With --netns: the time that a packet takes from one site to another, such as 40ms.""", new PacketTime());
-    private final Value<@Nullable Duration> jitter =
-            parsed("--jitter TIME", "With --delay: by how much this time varies, up and down.", new PacketTime());
-    private final Value<@Nullable Double> loss =
-            parsed("--loss P%", "With --netns: how many packets between sites are lost.", new Percentage());
+final class LabNetworkOptions {
+
+    @Option(
+            names = "--ports",
+            paramLabel = "FIRST",
+            description = "Use ports from this one upwards, instead of those of the topology.")
+    @Nullable
+    Integer firstPort;
+
+    @Option(
+            names = "--netns",
+            description = "Give every server a network namespace, so that `lab partition` works; needs Linux and root.")
+    boolean usesNamespaces;
+
+    @Option(
+            names = "--delay",
+            paramLabel = "TIME",
+            converter = PacketTime.class,
+            description = "With --netns: the time that a packet takes from one site to another, such as 40ms.")
+    private @Nullable Duration delay;
+
+    @Option(
+            names = "--jitter",
+            paramLabel = "TIME",
+            converter = PacketTime.class,
+            description = "With --delay: by how much this time varies, up and down.")
+    private @Nullable Duration jitter;
+
+    @Option(
+            names = "--loss",
+            paramLabel = "P%",
+            converter = Percentage.class,
+            description = "With --netns: how many packets between sites are lost.")
+    private @Nullable Double lossPercent;
 
     /** The distance between sites, if one was given. */
     @Nullable
     Distance distance() throws LocalServerException {
-        if (delay.get() == null && jitter.get() == null && loss.get() == null) {
+        if (delay == null && jitter == null && lossPercent == null) {
             return null;
         }
-        if (!own.get()) {
+        if (!usesNamespaces) {
             throw LocalServerException.invalid(
                     "--delay, --jitter and --loss need --netns: without it, all servers share one network interface.");
         }
         return Distance.of(
-                delay.get() == null ? Duration.ZERO : delay.get(),
-                jitter.get() == null ? Duration.ZERO : jitter.get(),
-                loss.get() == null ? 0 : loss.get());
+                delay == null ? Duration.ZERO : delay,
+                jitter == null ? Duration.ZERO : jitter,
+                lossPercent == null ? 0 : lossPercent);
     }
 
     /** Parses a duration that may be zero. */

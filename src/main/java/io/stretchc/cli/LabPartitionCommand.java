@@ -1,32 +1,57 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.Targets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc lab partition}: cuts servers off from each other. */
-final class LabPartitionCommand extends LabAction {
-    final String help = says("""
-            Cut the network between groups of servers: packets vanish, connections stay open.
+/** {@code stretchc lab partition}: partitions the network between groups of servers. */
+@Command(
+        name = "partition",
+        description = {
+            "Cut the network between groups of servers: packets vanish, connections stay open.",
+            "Needs a lab that was started with `lab up --netns`. `lab heal` undoes all cuts."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {"  stretchc lab partition 'emea|us'", "  stretchc lab partition 'us_1,us_2|us_3|emea'"})
+final class LabPartitionCommand extends AbstractCommand {
 
-            Needs a lab that was started with `lab up --netns`. `lab heal` undoes all cuts.
+    @Mixin
+    private final LabSelection selection = new LabSelection();
 
-              stretchc lab partition 'emea|us'
-              stretchc lab partition 'us_1,us_2|us_3|emea'
-            """);
-
-    LabPartitionCommand() {
-        super("1..*", "A|B...", "Groups of servers or sites, separated by bars, to cut off from each other.");
-    }
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "A|B...",
+            hideParamSyntax = true,
+            description = "Groups of servers or sites, separated by bars, to cut off from each other.")
+    private List<String> arguments;
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
+    ExitCode run(Console console) throws LocalServerException {
+        SelectedLab selected = selection.select(console, arguments);
+        try (Lab lab = selected.open(console)) {
+            List<List<LocalServer>> groups = parseGroups(lab, selected.arguments());
+            for (int i = 0; i < groups.size(); i++) {
+                for (int j = i + 1; j < groups.size(); j++) {
+                    lab.partition(groups.get(i), groups.get(j));
+                }
+            }
+            console.println("cut: " + groups.stream().map(LabOutput::joinNames).collect(Collectors.joining(" | ")));
+        }
+        return ExitCode.OK;
+    }
+
+    private static List<List<LocalServer>> parseGroups(Lab lab, List<String> arguments) throws LocalServerException {
         var groups = new ArrayList<List<LocalServer>>();
-        for (String side : String.join(",", named).split("\\|", -1)) {
+        for (String side : String.join(",", arguments).split("\\|", -1)) {
             List<LocalServer> group = new Targets(lab.state()).everything(List.of(side));
             if (group.isEmpty()) {
                 throw LocalServerException.invalid("A cut needs servers on both sides, as in 'emea|us'.");
@@ -36,12 +61,6 @@ final class LabPartitionCommand extends LabAction {
         if (groups.size() < 2) {
             throw LocalServerException.invalid("A cut needs two sides with a bar between them, as in 'emea|us'.");
         }
-        for (int i = 0; i < groups.size(); i++) {
-            for (int j = i + 1; j < groups.size(); j++) {
-                lab.partition(groups.get(i), groups.get(j));
-            }
-        }
-        console.println("cut: "
-                + String.join(" | ", groups.stream().map(LabAction::names).toList()));
+        return groups;
     }
 }

@@ -1,6 +1,7 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
@@ -10,33 +11,51 @@ import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc lab run}: starts reserves. */
-final class LabRunCommand extends LabAction {
-    final String help = says("""
-            Start an arbiter, stand-in or replacement of the topology.
+/** {@code stretchc lab run}: starts standby servers. */
+@Command(
+        name = "run",
+        description = {
+            "Start an arbiter, stand-in or replacement of the topology.",
+            "Refuses a stand-in while the server with the same name still runs."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {"  stretchc lab run arbiter emea_4", "  stretchc lab run replacement us_1.1"})
+final class LabRunCommand extends AbstractCommand {
 
-            Refuses a stand-in while the server with the same name still runs.
+    @Mixin
+    private final LabSelection selection = new LabSelection();
 
-              stretchc lab run arbiter emea_4
-              stretchc lab run replacement us_1.1
-            """);
-
-    LabRunCommand() {
-        super("2..*", "ROLE NAME...", "arbiter, stand-in or replacement, and its name in the topology.");
-    }
+    @Parameters(
+            arity = "2..*",
+            paramLabel = "ROLE NAME...",
+            hideParamSyntax = true,
+            description = "arbiter, stand-in or replacement, and its name in the topology.")
+    private List<String> arguments;
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
-        Role role = Stream.of(Role.ARBITER, Role.STAND_IN, Role.REPLACEMENT)
-                .filter(r -> r.title().equals(named.get(0)))
-                .findFirst()
-                .orElseThrow(() -> LocalServerException.invalid(Messages.of(named.get(0))
-                        + " is not a role that `lab run` can start; those are arbiter, stand-in and replacement."));
-        var servers = new ArrayList<LocalServer>();
-        for (String name : named.subList(1, named.size())) {
-            servers.add(new Targets(lab.state()).reserve(role, name));
+    ExitCode run(Console console) throws LocalServerException {
+        SelectedLab selected = selection.select(console, arguments);
+        List<String> roleAndNames = selected.arguments();
+        try (Lab lab = selected.open(console)) {
+            Role role = parseRole(roleAndNames.get(0));
+            var servers = new ArrayList<LocalServer>();
+            for (String name : roleAndNames.subList(1, roleAndNames.size())) {
+                servers.add(new Targets(lab.state()).reserve(role, name));
+            }
+            LabOutput.printServers(console, "started", lab.start(servers), "all of them are running already");
         }
-        say(console, "started", lab.start(servers), "all of them are running already");
+        return ExitCode.OK;
+    }
+
+    private static Role parseRole(String argument) throws LocalServerException {
+        return Stream.of(Role.ARBITER, Role.STAND_IN, Role.REPLACEMENT)
+                .filter(role -> role.title().equals(argument))
+                .findFirst()
+                .orElseThrow(() -> LocalServerException.invalid(Messages.of(argument)
+                        + " is not a role that `lab run` can start; those are arbiter, stand-in and replacement."));
     }
 }

@@ -1,6 +1,7 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.lab.LabCatalog;
+import io.stretchc.application.session.Console;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.language.diag.Messages;
@@ -10,50 +11,56 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
-/** Selects the lab of a command: by name, by the topology file that it was made from, or as the one that runs. */
-final class LabSelection extends Options {
-    private final Value<@Nullable String> lab = text("--lab NAME", "The lab, if more than one runs.");
+/** Selects a lab: by {@code --lab}, else by a topology file among the arguments, else as the only one that is running. */
+final class LabSelection {
+    @Option(names = "--lab", paramLabel = "NAME", description = "The lab, if more than one runs.")
+    private @Nullable String labName;
 
-    /** The name, if one was given. */
-    Optional<String> name() {
-        return Optional.ofNullable(lab.get());
+    Optional<String> labName() {
+        return Optional.ofNullable(labName);
     }
 
-    /** Selects the lab of a command that takes nothing but its topology. */
-    LabState only(LabCatalog labs, List<String> topology) throws LocalServerException {
-        var rest = new ArrayList<>(topology);
-        LabState selected = select(labs, rest);
-        if (!rest.isEmpty()) {
-            throw LocalServerException.invalid(
-                    Messages.of(rest.get(0)) + " is not a topology file. To choose a lab by its name, use `--lab`.");
+    /** Selects the lab for a command whose only possible argument is the topology file. */
+    SelectedLab selectWithoutTargets(Console console, List<String> arguments) throws LocalServerException {
+        SelectedLab selected = select(console, arguments);
+        if (!selected.arguments().isEmpty()) {
+            throw LocalServerException.invalid(Messages.of(selected.arguments().get(0))
+                    + " is not a topology file. To choose a lab by its name, use `--lab`.");
         }
         return selected;
     }
 
-    /**
-     * Selects the lab.
-     *
-     * @param words the arguments of the command line; a topology file among them selects the lab, and is removed
-     */
-    LabState select(LabCatalog labs, List<String> words) throws LocalServerException {
-        Optional<String> file =
-                words.stream().filter(w -> w.matches("(?s).*\\.ya?ml")).findFirst();
-        if (file.isPresent() && !Files.exists(Path.of(file.get()))) {
-            throw LocalServerException.invalid("There is no topology " + Messages.of(file.get()) + ".");
+    /** Selects the lab for a command whose arguments may include the topology file at any position. */
+    SelectedLab select(Console console, List<String> arguments) throws LocalServerException {
+        LabCatalog catalog = LabCatalog.of(console.environment());
+        Optional<String> topologyFile =
+                arguments.stream().filter(LabSelection::isYamlFileName).findFirst();
+        if (topologyFile.isPresent() && !Files.exists(Path.of(topologyFile.get()))) {
+            throw LocalServerException.invalid("There is no topology " + Messages.of(topologyFile.get()) + ".");
         }
-        file.ifPresent(words::remove);
-        if (lab.get() != null || file.isEmpty()) {
-            return labs.select(lab.get());
-        }
-        Path made = Path.of(file.get()).toAbsolutePath().normalize();
-        List<LabState> same = labs.home().all().stream()
-                .filter(l -> l.topology().equals(made))
+        var otherArguments = new ArrayList<>(arguments);
+        topologyFile.ifPresent(otherArguments::remove);
+        LabState state = labName == null && topologyFile.isPresent()
+                ? selectByTopologyFile(catalog, Path.of(topologyFile.get()))
+                : catalog.select(labName);
+        return new SelectedLab(catalog.home(), state, otherArguments);
+    }
+
+    private static boolean isYamlFileName(String argument) {
+        return argument.endsWith(".yaml") || argument.endsWith(".yml");
+    }
+
+    private static LabState selectByTopologyFile(LabCatalog catalog, Path file) throws LocalServerException {
+        Path absolute = file.toAbsolutePath().normalize();
+        List<LabState> matches = catalog.home().all().stream()
+                .filter(lab -> lab.topology().equals(absolute))
                 .toList();
-        if (same.isEmpty()) {
+        if (matches.isEmpty()) {
             throw LocalServerException.invalid(
-                    "There is no lab of " + made + " on this machine; `stretchc lab up` starts one.");
+                    "There is no lab of " + absolute + " on this machine; `stretchc lab up` starts one.");
         }
-        return LabCatalog.selectOnly(same);
+        return LabCatalog.selectOnly(matches);
     }
 }

@@ -2,6 +2,7 @@ package io.stretchc.cli;
 
 import io.stretchc.application.lab.Readiness;
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.binary.BinaryException;
 import io.stretchc.binary.BinaryFinder;
 import io.stretchc.binary.WantedVersion;
@@ -16,43 +17,60 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** {@code stretchc lab start}: starts servers again. */
-final class LabStartCommand extends LabAction {
-    final String help = says("""
-            Start servers that do not run, with their existing stores, and wait until they are current.
+/** {@code stretchc lab start}: starts stopped servers with their existing stores. */
+@Command(
+        name = "start",
+        description = "Start servers that do not run, with their existing stores, and wait until they are current.",
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {"  stretchc lab start us", "  stretchc lab start us --server-version 2.11.17   # another release"})
+final class LabStartCommand extends AbstractCommand {
+    @Mixin
+    private final LabServerArguments arguments = new LabServerArguments();
 
-              stretchc lab start us
-              stretchc lab start us --server-version 2.11.17   # another release
-            """);
-    private final Value<Boolean> noWait = flag("--no-wait", "Do not wait until they are current.");
-    private final Value<Integer> timeout = option("--timeout S", "Seconds to wait at most (default: 120).", 120);
-    private final Value<@Nullable ServerVersion> version = parsed("--server-version V", """
-            nats-server release that they run from now on; fetched if this machine does not have it.""", new VersionOption());
+    @Option(names = "--no-wait", description = "Do not wait until they are current.")
+    private boolean noWait;
+
+    @Option(names = "--timeout", paramLabel = "S", description = "Seconds to wait at most (default: 120).")
+    private int timeoutSeconds = 120;
+
+    @Option(
+            names = "--server-version",
+            paramLabel = "V",
+            converter = VersionOption.class,
+            description = "nats-server release that they run from now on; fetched if this machine does not have it.")
+    private @Nullable ServerVersion version;
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
-        List<LocalServer> servers = new Targets(lab.state()).servers(named);
-        if (version.get() != null) {
-            servers = changed(console, lab, servers, version.get());
+    ExitCode run(Console console) throws LocalServerException {
+        SelectedLab selected = arguments.select(console);
+        try (Lab lab = selected.open(console)) {
+            List<LocalServer> servers = new Targets(lab.state()).servers(selected.arguments());
+            if (version != null) {
+                servers = switchVersion(console, lab, servers, version);
+            }
+            LabOutput.printServers(console, "started", lab.start(servers), "all of them are running already");
+            if (!noWait) {
+                new Readiness(console, lab, Duration.ofSeconds(timeoutSeconds), List.of()).await(servers, true);
+            }
         }
-        say(console, "started", lab.start(servers), "all of them are running already");
-        if (!noWait.get()) {
-            new Readiness(console, lab, Duration.ofSeconds(timeout.get()), List.of()).await(servers, true);
-        }
+        return ExitCode.OK;
     }
 
-    private static List<LocalServer> changed(Console console, Lab lab, List<LocalServer> servers, ServerVersion version)
-            throws LocalServerException {
+    private static List<LocalServer> switchVersion(
+            Console console, Lab lab, List<LocalServer> servers, ServerVersion version) throws LocalServerException {
         try {
             Path binary = new BinaryFinder(console.environment(), console::say, InstantSource.system())
                     .fetch(WantedVersion.exactly(version))
                     .executable();
-            var changed = new ArrayList<LocalServer>();
+            var switched = new ArrayList<LocalServer>();
             for (LocalServer server : servers) {
-                changed.add(lab.change(server, version, binary));
+                switched.add(lab.change(server, version, binary));
             }
-            return changed;
+            return switched;
         } catch (BinaryException e) {
             throw LocalServerException.refused(e.line());
         }

@@ -7,27 +7,38 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code stretchc lab status}: the processes of labs. */
-final class LabStatusCommand extends Command {
-    final String help = says("""
-            List the labs of this machine with their processes, or one lab if it is named.
+/** {@code stretchc lab status}: lists labs and their processes. */
+@Command(
+        name = "status",
+        description = {
+            "List the labs of this machine with their processes, or one lab if it is named.",
+            "For the state of the cluster, use `stretchc status TOPOLOGY`."
+        },
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc lab status")
+final class LabStatusCommand extends AbstractCommand {
 
-            For the state of the cluster, use `stretchc status TOPOLOGY`.
+    @Parameters(arity = "0..1", paramLabel = "[TOPOLOGY]", hideParamSyntax = true, description = "Topology of the lab.")
+    private List<String> arguments = List.of();
 
-              stretchc lab status
-            """);
-    private final Value<List<String>> topology = arguments("0..1", "[TOPOLOGY]", "Topology of the lab.");
-    private final LabSelection selection = with(new LabSelection());
-    private final Value<ViewFormat> format = option("--format F", "text or json.", ViewFormat.text);
+    @Mixin
+    private final LabSelection selection = new LabSelection();
+
+    @Option(names = "--format", paramLabel = "F", description = "text or json.")
+    private ViewFormat format = ViewFormat.text;
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
         LabCatalog labs = LabCatalog.of(console.environment());
-        List<LabState> shown = selection.name().isPresent() || !topology.get().isEmpty()
-                ? List.of(selection.only(labs, topology.get()))
+        List<LabState> shown = selection.labName().isPresent() || !arguments.isEmpty()
+                ? List.of(selection.selectWithoutTargets(console, arguments).state())
                 : labs.home().all();
-        format.get().print(console, () -> LabView.json(shown), screen -> LabView.text(shown, screen));
+        format.print(console, () -> LabView.json(shown), screen -> LabView.text(shown, screen));
         labs.home().broken().forEach(b -> console.say("stretchc: " + b));
         return ExitCode.OK;
     }

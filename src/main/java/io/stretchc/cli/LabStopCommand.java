@@ -1,6 +1,7 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
@@ -8,20 +9,38 @@ import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.Targets;
 import java.time.Duration;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code stretchc lab stop}: stops servers in lame duck mode. */
-final class LabStopCommand extends LabAction {
-    final String help = says("""
-            Stop servers in lame duck mode: they hand over what they lead and close their client connections.
+@Command(
+        name = "stop",
+        description = "Stop servers in lame duck mode: they hand over what they lead and close their client"
+                + " connections.",
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc lab stop us_1")
+final class LabStopCommand extends AbstractCommand {
+    @Mixin
+    private final LabServerArguments arguments = new LabServerArguments();
 
-              stretchc lab stop us_1
-            """);
-    private final Value<Integer> timeout = option("--timeout S", """
-            Seconds to wait at most (default: 180); closing client connections can take two minutes.""", 180);
+    @Option(
+            names = "--timeout",
+            paramLabel = "S",
+            description = "Seconds to wait at most (default: 180); closing client connections can take two minutes.")
+    private int timeoutSeconds = 180;
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
-        List<LocalServer> servers = new Targets(lab.state()).everything(named);
-        say(console, "stopped", Processes.stop(servers, Duration.ofSeconds(timeout.get())), "none of them was running");
+    ExitCode run(Console console) throws LocalServerException {
+        SelectedLab selected = arguments.select(console);
+        try (Lab lab = selected.open(console)) {
+            List<LocalServer> servers = new Targets(lab.state()).everything(selected.arguments());
+            LabOutput.printServers(
+                    console,
+                    "stopped",
+                    Processes.stop(servers, Duration.ofSeconds(timeoutSeconds)),
+                    "none of them was running");
+        }
+        return ExitCode.OK;
     }
 }

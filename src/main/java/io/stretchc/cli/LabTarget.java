@@ -10,40 +10,60 @@ import io.stretchc.nats.Login;
 import io.stretchc.nats.Logins;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The cluster and the account that a load writes to and an audit reads from. */
-final class LabTarget extends Options {
-    private final Value<@Nullable String> file = optional("TOPOLOGY", "Topology file of the cluster.");
-    private final Value<@Nullable String> account =
-            text("--account ACCOUNT", "The account of the streams; needed if there are logins to several accounts.");
-    private final ConnectionOptions connection = with(new ConnectionOptions());
+final class LabTarget {
 
-    /** The login to the account of the streams. */
+    @Parameters(index = "0", arity = "0..1", paramLabel = "TOPOLOGY", description = "Topology file of the cluster.")
+    private @Nullable String topologyFile;
+
+    @Option(
+            names = "--account",
+            paramLabel = "ACCOUNT",
+            description = "The account of the streams; needed if there are logins to several accounts.")
+    private @Nullable String accountName;
+
+    @Mixin
+    private final ConnectionOptions connectionOptions = new ConnectionOptions();
+
+    /**
+     * The account of the streams.
+     *
+     * @param name empty if the options give credentials without naming an account
+     * @param login the credentials for this account
+     * @param logins the credentials for all accounts, including the system account
+     */
     record Account(String name, Login login, Logins logins) {}
 
-    /**
-     * Reads the topology and reports its faults; without one, takes the topology of the lab that is meant, if that is clear.
-     */
+    /** Reads the topology argument, or else the topology of the default lab; null if there is neither. */
     @Nullable
     ResolvedTopology topology(Console console) throws CredentialsException {
-        return Command.read(
-                console,
-                file.get() != null ? file.get() : connection.ofLab(console).orElse(null));
+        String file = topologyFile != null
+                ? topologyFile
+                : connectionOptions.findLabTopologyFile(console).orElse(null);
+        return AbstractCommand.readOptionalTopology(console, file);
     }
 
-    /** The lab that runs the cluster, if there is one. */
     Optional<LabState> lab(Console console, @Nullable ResolvedTopology topology) throws CredentialsException {
-        return connection.connection().findLocalCluster(console, topology).map(LabAccess::stateOf);
+        return connectionOptions
+                .connection()
+                .findLocalCluster(console, topology)
+                .map(LabAccess::stateOf);
     }
 
     /**
-     * Chooses the login: of the named account, else of the only one. A login that options alone describe is assumed to be to the account of the streams.
+     * Chooses the account that {@code --account} names, else the default account, else the only one with credentials.
+     * If there are only the credentials from the connection options, they are taken to be for the account of the
+     * streams.
      */
     Account account(Console console, @Nullable ResolvedTopology topology, @Nullable String wanted)
             throws CredentialsException {
-        Logins logins = connection.connection().logins(console, topology);
-        String name = account.get() == null ? wanted : account.get();
-        if (logins.accounts().isEmpty() && account.get() == null) {
+        Logins logins = connectionOptions.connection().logins(console, topology);
+        String name = accountName == null ? wanted : accountName;
+        if (logins.accounts().isEmpty() && accountName == null) {
             return new Account("", logins.system(), logins);
         }
         if (name == null || name.isEmpty()) {

@@ -37,57 +37,80 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc lab up}: runs a topology as real local servers. */
-final class LabUpCommand extends Command {
+@Command(
+        name = "up",
+        description = {
+            "Run a topology as real nats-server processes on this machine, and wait until it is ready.",
+            "The servers keep running after the command ends, until `lab down`. Ports are those of the"
+                    + " topology unless --ports or --netns is given; all addresses are local to this machine. The"
+                    + " declared streams are created. The same command again starts servers that have ended."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc lab up topologies/stretch.yaml",
+            "  stretchc lab up topologies/stretch.yaml --server-version 2.10.27 --server-version us=2.15.1",
+            "  stretchc lab up topologies/stretch.yaml --name second --ports 15000",
+            "  stretchc lab up topologies/stretch.yaml --netns --delay 40ms --jitter 5ms --loss 1%%"
+        })
+final class LabUpCommand extends AbstractCommand {
     private static final String ALL = "";
-    final String help = says("""
-            Run a topology as real nats-server processes on this machine, and wait until it is ready.
 
-            The servers keep running after the command ends, until `lab down`. Ports are those of the topology
-            unless --ports or --netns is given; all addresses are local to this machine. The declared streams
-            are created. The same command again starts servers that have ended.
+    @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
+    private String topologyFile;
 
-              stretchc lab up topologies/stretch.yaml
-              stretchc lab up topologies/stretch.yaml --server-version 2.10.27 --server-version us=2.15.1
-              stretchc lab up topologies/stretch.yaml --name second --ports 15000
-              stretchc lab up topologies/stretch.yaml --netns --delay 40ms --jitter 5ms --loss 1%%
-            """);
-    private final Value<String> file = argument("TOPOLOGY", "Topology file.");
-    private final Value<@Nullable String> name =
-            text("--name NAME", "Name of the lab (default: the name of the cluster).");
-    private final Value<List<String>> versions = texts("--server-version [NAME=]V", """
-            nats-server release to run, fetched if this machine does not have it; with the name of a server or site,
-            only for that one. May be repeated.""");
-    private final LabNetworkOptions network = with(new LabNetworkOptions());
-    private final Value<Boolean> noStreams = flag("--no-streams", "Create no streams.");
-    private final Value<Boolean> noWait = flag("--no-wait", "Do not wait until the cluster is ready.");
-    private final Value<Integer> timeout = option("--timeout S", "Seconds to wait at most (default: 120).", 120);
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the lab (default: the name of the cluster).")
+    private @Nullable String labName;
+
+    @Option(
+            names = "--server-version",
+            paramLabel = "[NAME=]V",
+            description = "nats-server release to run, fetched if this machine does not have it; with the name of a"
+                    + " server or site, only for that one. May be repeated.")
+    private List<String> versionArguments = List.of();
+
+    @Mixin
+    private final LabNetworkOptions network = new LabNetworkOptions();
+
+    @Option(names = "--no-streams", description = "Create no streams.")
+    private boolean noStreams;
+
+    @Option(names = "--no-wait", description = "Do not wait until the cluster is ready.")
+    private boolean noWait;
+
+    @Option(names = "--timeout", paramLabel = "S", description = "Seconds to wait at most (default: 120).")
+    private int timeoutSeconds = 120;
 
     @Override
     ExitCode run(Console console) throws LocalServerException, BinaryException {
         Distance distance = network.distance();
-        if (network.own.get() && network.ports.get() != null) {
-            throw misuse("With --netns every server has an address and the topology's ports, so that --ports has no"
-                    + " meaning.");
+        if (network.usesNamespaces && network.firstPort != null) {
+            throw new UsageException(
+                    "With --netns every server has an address and the topology's ports, so that --ports has no"
+                            + " meaning.");
         }
         Instant start = Instant.now();
         Map<String, ServerVersion> wanted = wanted();
-        ResolvedTopology topology = TopologyLoader.read(console, file.get(), wanted.get(ALL));
-        LabName lab = name.get() == null
+        ResolvedTopology topology = TopologyLoader.read(console, topologyFile, wanted.get(ALL));
+        LabName lab = labName == null
                 ? LabName.ofCluster(topology.backbone().name())
-                : LabName.parse(name.get())
-                        .orElseThrow(() -> LocalServerException.invalid(Messages.of(String.valueOf(name.get()))
+                : LabName.parse(labName)
+                        .orElseThrow(() -> LocalServerException.invalid(Messages.of(String.valueOf(labName))
                                 + " cannot name a lab: letters, digits, `_`, `-` and `.` can."));
         Map<ServerVersion, ServerBinary> binaries = binaries(console, topology, wanted);
         ResolvedTopology oldest = onOldest(console, topology, binaries);
         var compiler = new ConfigCompiler(Resources.templates());
         var plan = new LabPlan(
                 lab,
-                Path.of(file.get()).toAbsolutePath().normalize(),
+                Path.of(topologyFile).toAbsolutePath().normalize(),
                 oldest,
-                network.ports.get(),
-                network.own.get(),
+                network.firstPort,
+                network.usesNamespaces,
                 distance,
                 s -> Objects.requireNonNull(binaries.get(version(s, wanted, topology))),
                 compiler::compile,
@@ -95,7 +118,7 @@ final class LabUpCommand extends Command {
         Lab.Opened opened = Lab.make(LabCatalog.of(console.environment()).home(), plan, console.environment());
         try (Lab made = opened.lab()) {
             opened.notes().forEach(n -> console.say("lab " + lab + ": " + n));
-            LabChange.settle(console, made, file.get(), oldest);
+            LabChange.settle(console, made, topologyFile, oldest);
             return up(console, made, oldest, opened.fresh(), start);
         }
     }
@@ -114,16 +137,16 @@ final class LabUpCommand extends Command {
         }
         console.waits(Messages.count(started.size(), "server") + " of the lab started");
         boolean complete = true;
-        if (!noWait.get()) {
-            var readiness = new Readiness(console, lab, Duration.ofSeconds(timeout.get()), Lab.connected(topology));
+        if (!noWait) {
+            var readiness = new Readiness(console, lab, Duration.ofSeconds(timeoutSeconds), Lab.connected(topology));
             readiness.await(members, false);
-            if (!noStreams.get()) {
+            if (!noStreams) {
                 complete = new DeclaredStreams(console, lab.state(), topology).create();
                 readiness.await(lab.state().backbone(), members, false);
             }
         }
         console.print(LabView.text(List.of(lab.state()), console.screen()));
-        console.say("lab " + lab.state().name() + (noWait.get() ? ": started, in " : ": ready, in ")
+        console.say("lab " + lab.state().name() + (noWait ? ": started, in " : ": ready, in ")
                 + Messages.seconds(Duration.between(start, Instant.now()).toNanos()));
         return complete ? ExitCode.OK : ExitCode.DIFFERENT;
     }
@@ -131,16 +154,16 @@ final class LabUpCommand extends Command {
     /** The versions by the name of a server or site; the empty name stands for all others. */
     private Map<String, ServerVersion> wanted() {
         var wanted = new TreeMap<String, ServerVersion>();
-        for (String text : versions.get()) {
+        for (String text : versionArguments) {
             int at = text.lastIndexOf('=');
             Optional<ServerVersion> version = WantedVersion.parse(text.substring(at + 1))
                     .filter(w -> !w.line())
                     .map(WantedVersion::lowest);
             if (version.isEmpty()) {
-                throw misuse(Messages.of(text) + " is not a release such as 2.12.15 or us_1=2.12.15.");
+                throw new UsageException(Messages.of(text) + " is not a release such as 2.12.15 or us_1=2.12.15.");
             }
             if (KnownReleases.skips(version.get())) {
-                throw misuse(VersionOption.skipped(version.get()) + ".");
+                throw new UsageException(VersionOption.skipped(version.get()) + ".");
             }
             wanted.put(at < 0 ? ALL : text.substring(0, at), version.get());
         }
@@ -193,6 +216,6 @@ final class LabUpCommand extends Command {
                 .orElseThrow(() -> LocalServerException.invalid("The topology has no servers to run."));
         return oldest.equals(topology.backbone().version())
                 ? topology
-                : TopologyLoader.read(console, file.get(), oldest);
+                : TopologyLoader.read(console, topologyFile, oldest);
     }
 }

@@ -1,24 +1,33 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.Targets;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code stretchc lab wipe}: deletes the stores of servers. */
-final class LabWipeCommand extends LabAction {
-    final String help = says("""
-            Delete the stores of servers, as if they got new disks. Refuses while they run.
-
-              stretchc lab wipe us_1   # after `stretchc lab kill us_1`
-            """);
+@Command(
+        name = "wipe",
+        description = "Delete the stores of servers, as if they got new disks. Refuses while they run.",
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc lab wipe us_1   # after `stretchc lab kill us_1`")
+final class LabWipeCommand extends AbstractCommand {
+    @Mixin
+    private final LabServerArguments arguments = new LabServerArguments();
 
     @Override
-    void act(Console console, Lab lab, List<String> named) throws LocalServerException {
-        List<LocalServer> servers = new Targets(lab.state()).servers(named);
-        lab.wipe(servers);
-        say(console, "wiped", servers, "");
+    ExitCode run(Console console) throws LocalServerException {
+        SelectedLab selected = arguments.select(console);
+        try (Lab lab = selected.open(console)) {
+            List<LocalServer> servers = new Targets(lab.state()).servers(selected.arguments());
+            lab.wipe(servers);
+            LabOutput.printServers(console, "wiped", servers, "");
+        }
+        return ExitCode.OK;
     }
 }

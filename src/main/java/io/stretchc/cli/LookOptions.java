@@ -13,12 +13,20 @@ import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.nats.CredentialsException;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Options of the commands that compare a live cluster, or a snapshot of one, with a topology. */
-final class LookOptions extends Options {
-    private final Value<@Nullable String> snapshot =
-            text("--snapshot FILE", "Use a snapshot of `observe` instead of a live cluster.");
-    final ConnectionOptions connection = with(new ConnectionOptions());
+final class LookOptions {
+
+    @Option(
+            names = "--snapshot",
+            paramLabel = "FILE",
+            description = "Use a snapshot of `observe` instead of a live cluster.")
+    private @Nullable String snapshotFile;
+
+    @Mixin
+    final ConnectionOptions connectionOptions = new ConnectionOptions();
 
     /** What a command does with the topology and the cluster. */
     interface Comparison {
@@ -27,26 +35,27 @@ final class LookOptions extends Options {
 
     /** Reads the topology, and compares. */
     ExitCode compare(Console console, String file, Comparison comparison) throws QueryFault, CredentialsException {
-        LiveTopology topology =
-                live() ? LiveTopology.load(file, console, connection.connection()) : LiveTopology.load(file, console);
-        try (var live = new LiveSource(connection.connection(), console, topology.topology())) {
+        LiveTopology topology = live()
+                ? LiveTopology.load(file, console, connectionOptions.connection())
+                : LiveTopology.load(file, console);
+        try (var live = new LiveSource(connectionOptions.connection(), console, topology.topology())) {
             return comparison.run(topology, live);
         }
     }
 
     /** What ends a further command about the same cluster: the topology and the options of the login. */
     String typed(String file) {
-        return ShownWord.of(file) + connection.connection().typed();
+        return ShownWord.of(file) + connectionOptions.connection().typed();
     }
 
     /** Returns whether the cluster is live; otherwise, a snapshot of it is read. */
     boolean live() {
-        return snapshot.get() == null;
+        return snapshotFile == null;
     }
 
     /** Observes the cluster, or reads the snapshot. */
     ClusterSnapshot look(Console console, LiveSource live) throws QueryFault, CredentialsException {
-        return snapshot.get() == null ? live.look() : SnapshotFile.read(snapshot.get(), console);
+        return snapshotFile == null ? live.look() : SnapshotFile.read(snapshotFile, console);
     }
 
     /** Observes every partition of a live cluster, for commands that report a split-brain instead of refusing. */

@@ -16,50 +16,72 @@ import io.stretchc.language.diag.StretchcException;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc observe}: writes a snapshot of the live cluster. */
-final class ObserveCommand extends Command {
+@Command(
+        name = "observe",
+        description = {
+            "Observe a live cluster and write a snapshot of its state.",
+            "Changes nothing. Needs a login to the system account: from the options below, else from a"
+                    + " running lab of the topology, else from the topology's own users, else from the selected"
+                    + " context of the nats CLI."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc observe topologies/stretch.yaml -o snapshot.json",
+            "  stretchc observe --context local-admin --account-context acc1=local > snapshot.json",
+            "  stretchc observe --archive gathered.zip -o snapshot.json"
+        })
+final class ObserveCommand extends AbstractCommand {
     private static final int MOST_GAPS = 20;
-    final String help = says("""
-            Observe a live cluster and write a snapshot of its state.
 
-            Changes nothing. Needs a login to the system account: from the options below, else from a running
-            lab of the topology, else from the topology's own users, else from the selected context of the nats
-            CLI.
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "TOPOLOGY",
+            description = "Topology file, which says which servers should answer.")
+    private @Nullable String topologyFile;
 
-              stretchc observe topologies/stretch.yaml -o snapshot.json
-              stretchc observe --context local-admin --account-context acc1=local > snapshot.json
-              stretchc observe --archive gathered.zip -o snapshot.json
-            """);
-    private final Value<@Nullable String> file =
-            optional("TOPOLOGY", "Topology file, which says which servers should answer.");
-    private final Value<@Nullable String> output =
-            text("-o, --output FILE", "Write the snapshot to this file (default: standard output).");
-    private final Value<@Nullable Path> archive =
-            path("--archive FILE", "Read an archive of `nats audit gather` instead of a live cluster.");
-    private final ConnectionOptions connection = with(new ConnectionOptions());
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "Write the snapshot to this file (default: standard output).")
+    private @Nullable String outputFile;
+
+    @Option(
+            names = "--archive",
+            paramLabel = "FILE",
+            description = "Read an archive of `nats audit gather` instead of a live cluster.")
+    private @Nullable Path archive;
+
+    @Mixin
+    private final ConnectionOptions connectionOptions = new ConnectionOptions();
 
     @Override
     ExitCode run(Console console) throws StretchcException {
-        ResolvedTopology topology = read(console, file.get());
+        ResolvedTopology topology = readOptionalTopology(console, topologyFile);
         return write(console, look(console, topology), topology);
     }
 
     private ClusterSnapshot look(Console console, @Nullable ResolvedTopology topology) throws StretchcException {
-        if (archive.get() != null) {
-            return ArchiveReader.read(archive.get(), LiveCluster.expected(topology));
+        if (archive != null) {
+            return ArchiveReader.read(archive, LiveCluster.expected(topology));
         }
-        try (var live =
-                LiveCluster.connect(console.clock(), connection.connection().logins(console, topology))) {
+        try (var live = LiveCluster.connect(
+                console.clock(), connectionOptions.connection().logins(console, topology))) {
             return live.observe(LiveCluster.expected(topology));
         }
     }
 
     private ExitCode write(Console console, ClusterSnapshot snapshot, @Nullable ResolvedTopology topology) {
         try {
-            SnapshotFile.write(snapshot, output.get(), console);
+            SnapshotFile.write(snapshot, outputFile, console);
         } catch (IOException e) {
-            throw CommandExitException.unwritten(output.get(), e);
+            throw CommandExitException.unwritten(outputFile, e);
         }
         Census census = Census.of(snapshot, topology == null ? null : Census.Roll.of(topology));
         summary(console, snapshot);

@@ -1,11 +1,22 @@
 package io.stretchc.cli;
 
 import java.nio.file.Path;
+import picocli.CommandLine.Option;
 
 /** Options of commands that write configuration files. */
-final class OutputOptions extends Options {
-    final Value<Path> out = option("-o, --out DIR", "Output directory (default: out).", Path.of("out"));
-    final Value<Boolean> check =
-            flag("--check", "Write nothing; print a diff, and end with 3 if settings in DIR are out of date.");
-    final Value<Boolean> strict = flag("--strict", "Fail on warnings, too.");
+final class OutputOptions {
+
+    @Option(
+            names = {"-o", "--out"},
+            paramLabel = "DIR",
+            description = "Output directory (default: out).")
+    Path directory = Path.of("out");
+
+    @Option(
+            names = "--check",
+            description = "Write nothing; print a diff, and end with 3 if settings in DIR are out of date.")
+    boolean checkOnly;
+
+    @Option(names = "--strict", description = "Fail on warnings, too.")
+    boolean strict;
 }

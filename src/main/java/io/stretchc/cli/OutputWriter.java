@@ -32,7 +32,7 @@ record OutputWriter(Console console, OutputOptions options) {
         List<TopologyLoader.Loaded> loaded = topologies.stream()
                 .map(file -> TopologyLoader.load(console, file, null))
                 .toList();
-        var reporter = new Reporter(options.strict.get(), options.out.get());
+        var reporter = new Reporter(options.strict, options.directory);
         console.err().print(Reporter.render(loaded, Reporter.Format.text, console.messages()));
         if (reporter.fails(loaded)) {
             console.say(Reporter.view(loaded).summary() + "; nothing was written");
@@ -42,7 +42,7 @@ record OutputWriter(Console console, OutputOptions options) {
         console.waits("the configurations are made");
         try {
             List<Job> jobs = jobs(loaded, compiler, whole);
-            return options.check.get() ? compare(jobs) : apply(jobs);
+            return options.checkOnly ? compare(jobs) : apply(jobs);
         } catch (OutputException e) {
             say(e.code(), String.valueOf(e.getMessage()));
             console.say("    fix: " + e.fix());
@@ -62,11 +62,10 @@ record OutputWriter(Console console, OutputOptions options) {
             String source = file.source().name();
             String owner = owners.putIfAbsent(cluster, source);
             if (owner != null) {
-                throw OutputException.of(
-                        Code.FS102, """
+                throw OutputException.of(Code.FS102, """
                         The topologies %s and %s both compile into %s.
 
-                        Give their clusters different names.""", owner, source, options.out.get().resolve(cluster));
+                        Give their clusters different names.""", owner, source, options.directory.resolve(cluster));
             }
             jobs.add(job(cluster, source, compiler.apply(topology), whole));
         }
@@ -77,7 +76,7 @@ record OutputWriter(Console console, OutputOptions options) {
         SortedMap<String, String> texts = new TreeMap<>();
         files.forEach(f -> texts.put(f.path().substring(cluster.length() + 1), f.text()));
         @Nullable Path name = Path.of(source).getFileName();
-        Path root = options.out.get().resolve(cluster);
+        Path root = options.directory.resolve(cluster);
         var directory = new OutputDirectory(root, String.valueOf(name));
         List<String> listed = whole
                 ? List.of()
@@ -104,7 +103,7 @@ record OutputWriter(Console console, OutputOptions options) {
             kept(job);
         }
         if (different) {
-            console.say(options.out.get()
+            console.say(options.directory
                     + (settings
                             ? " is out of date"
                             : " has the settings of the topology, but its comments or pages for people are older")

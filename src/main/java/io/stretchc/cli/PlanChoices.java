@@ -1,18 +1,45 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.plan.PlanMaking;
 import io.stretchc.application.plan.PlanRequest;
+import io.stretchc.application.session.Console;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** The options that every scenario has, besides the topology. */
-final class PlanChoices extends Options {
-    final Value<@Nullable String> snapshot =
-            text("--snapshot FILE", "Plan from a snapshot of `observe` instead of a live cluster.");
-    final Value<@Nullable String> output = text("-o, --output FILE", "File for the plan (default: standard output).");
-    final Value<Boolean> detailed = flag("--detailed-exitcode", "End with 3 if there is something to do.");
-    final ConnectionOptions connection = with(new ConnectionOptions());
+/** The options that {@code plan} and all of its scenarios share. */
+final class PlanChoices {
 
-    /** The options as a request. */
-    PlanRequest request(String file) {
-        return new PlanRequest(file, snapshot.get(), output.get(), detailed.get(), false, connection.connection());
+    @Option(
+            names = "--snapshot",
+            paramLabel = "FILE",
+            description = "Plan from a snapshot of `observe` instead of a live cluster.")
+    @Nullable
+    String snapshotFile;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "File for the plan (default: standard output).")
+    @Nullable
+    String outputFile;
+
+    @Option(names = "--detailed-exitcode", description = "End with 3 if there is something to do.")
+    boolean detailedExitCode;
+
+    @Mixin
+    final ConnectionOptions connectionOptions = new ConnectionOptions();
+
+    /** Prepares planning for a topology with these options. */
+    PlanMaking planMaking(Console console, String topologyFile) {
+        return new PlanMaking(
+                console,
+                new PlanRequest(
+                        topologyFile,
+                        snapshotFile,
+                        outputFile,
+                        detailedExitCode,
+                        false,
+                        connectionOptions.connection()));
     }
 }

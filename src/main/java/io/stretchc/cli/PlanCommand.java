@@ -9,71 +9,152 @@ import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.release.Technique;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** {@code stretchc plan}: makes the plan that is due, or that of a scenario. */
-final class PlanCommand extends PlanAsked {
-    final String help = says("""
-            Make the plan that leads from a live cluster, or a snapshot of one, to what the topology declares.
+/**
+ * {@code stretchc plan}: creates the plan that the state of the cluster calls for. Its subcommands create the plan of a
+ * scenario that the operator chooses.
+ */
+@Command(
+        name = "plan",
+        description = {
+            "Make the plan that leads from a live cluster, or a snapshot of one, to what the topology" + " declares.",
+            "It asks only what no look can show: whether servers that do not answer are gone for good."
+                    + " Changes nothing: the plan is a file that `show` displays, people approve and `apply`"
+                    + " carries out."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc plan topologies/stretch.yaml -o plan.yaml",
+            "  stretchc plan --lost us topologies/stretch.yaml -o plan.yaml",
+            "  stretchc plan --stop us topologies/stretch.yaml -o plan.yaml"
+        },
+        customSynopsis = {"stretchc plan [OPTION...] [TOPOLOGY]", "       stretchc plan SCENARIO [OPTION...] TOPOLOGY"},
+        subcommands = {
+            PlanRecoverCommand.class,
+            PlanBridgeCommand.class,
+            PlanRestoreCommand.class,
+            PlanReturnCommand.class,
+            PlanReadmitCommand.class,
+            PlanPurgeCommand.class,
+            PlanFallbackCommand.class,
+            PlanReplaceCommand.class,
+            PlanHomeCommand.class,
+            PlanRefillCommand.class,
+            PlanConvergeCommand.class,
+            PlanFailbackCommand.class,
+            PlanUpgradeCommand.class,
+            PlanEvacuateCommand.class
+        })
+final class PlanCommand extends AbstractCommand {
+    // The descriptions of options that some of the scenarios have, too.
+    static final String TARGET_HELP = "Change only this server, site or stream (ACCOUNT/STREAM), and streams that must"
+            + " leave a changed server. May be repeated.";
+    static final String FROM_HELP = "The topology that the servers run now: a file, or git:REV:path. Or their own"
+            + " configurations: a file or a directory. With it, fewer servers restart, and `lifecycle` can stop those"
+            + " that leave.";
+    static final String BACKUPS_HELP =
+            "Directory of backups; a stream with no copy left is restored from its newest complete backup.";
+    static final String TECHNIQUE_HELP =
+            "arbiter, new-servers, stand-ins or rescue, instead of the best technique for the version.";
 
-            It asks only what no look can show: whether servers that do not answer are gone for good. Changes
-            nothing: the plan is a file that `show` displays, people approve and `apply` carries out.
+    @Spec
+    private CommandSpec spec;
 
-              stretchc plan topologies/stretch.yaml -o plan.yaml
-              stretchc plan --lost us topologies/stretch.yaml -o plan.yaml
-              stretchc plan --stop us topologies/stretch.yaml -o plan.yaml
-            """);
-    private final Value<List<String>> files =
-            arguments("0..*", "TOPOLOGY", "Topology file (default: $STRETCHC_TOPOLOGY, or that of the lab that runs).");
-    private final Value<List<String>> lost =
-            texts("--lost X[,X...]", "Sites and servers that are gone for good: go on without them.");
-    private final Value<List<String>> away =
-            texts("--away X[,X...]", "Sites and servers that will come back with their disks: wait for them.");
-    private final Value<List<String>> stop =
-            texts("--stop X[,X...]", "Sites and servers that are to be stopped for a while: relieve them first.");
-    private final Value<@Nullable ServerVersion> release = parsed("--release V", """
-            Upgrade all servers to this release of nats-server, one at a time.""", new VersionOption());
+    @Option(names = "--target", paramLabel = "X", description = TARGET_HELP)
+    private List<String> targets = List.of();
+
+    @Option(names = "--from", paramLabel = "OLD", description = FROM_HELP)
+    private @Nullable String oldTopology;
+
+    @Option(names = "--backups", paramLabel = "DIR", description = BACKUPS_HELP)
+    private @Nullable String backupsDirectory;
+
+    @Option(
+            names = "--technique",
+            paramLabel = "T",
+            converter = EnumConverter.ForTechnique.class,
+            description = TECHNIQUE_HELP)
+    private @Nullable Technique technique;
+
+    @Mixin
+    private final PlanChoices options = new PlanChoices();
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "TOPOLOGY",
+            hideParamSyntax = true,
+            description = "Topology file (default: $STRETCHC_TOPOLOGY, or that of the lab that runs).")
+    private List<String> arguments = List.of();
+
+    @Option(
+            names = "--lost",
+            paramLabel = "X[,X...]",
+            hideParamSyntax = true,
+            description = "Sites and servers that are gone for good: go on without them.")
+    private List<String> lost = List.of();
+
+    @Option(
+            names = "--away",
+            paramLabel = "X[,X...]",
+            hideParamSyntax = true,
+            description = "Sites and servers that will come back with their disks: wait for them.")
+    private List<String> unavailable = List.of();
+
+    @Option(
+            names = "--stop",
+            paramLabel = "X[,X...]",
+            hideParamSyntax = true,
+            description = "Sites and servers that are to be stopped for a while: relieve them first.")
+    private List<String> toStop = List.of();
+
+    @Option(
+            names = "--release",
+            paramLabel = "V",
+            converter = VersionOption.class,
+            description = "Upgrade all servers to this release of nats-server, one at a time.")
+    private @Nullable ServerVersion upgradeVersion;
 
     @Override
     ExitCode run(Console console) throws CredentialsException {
-        if (files.get().size() > 1) {
-            String word = files.get().get(0);
-            throw misuse(
-                    "There is no scenario " + Messages.of(word) + "." + Nearest.question(word, PlanScenario.names()));
+        checkUsage();
+        String topologyArgument = arguments.isEmpty() ? null : arguments.get(0);
+        PlanMaking making =
+                options.planMaking(console, options.connectionOptions.chooseTopologyFile(console, topologyArgument));
+        if (!toStop.isEmpty()) {
+            return making.make(PlanMaking.stop(toStop));
         }
-        if (Stream.of(lost.get(), away.get(), stop.get(), targets.get())
-                                .filter(l -> !l.isEmpty())
-                                .count()
-                        + (release.get() == null ? 0 : 1)
-                > 1) {
-            throw misuse("Give one of --lost, --away, --stop, --release and --target; a plan does one of them.");
+        if (upgradeVersion != null) {
+            return making.make(making.upgrade(upgradeVersion, false));
         }
-        String file = topology(files.get().isEmpty() ? null : files.get().get(0), options.connection, console);
-        var making = new PlanMaking(console, options.request(file));
-        if (!stop.get().isEmpty()) {
-            return making.make(PlanMaking.stop(stop.get()));
+        var change = new ConfigChangePlanner(console, oldTopology, targets, false);
+        if (!targets.isEmpty()) {
+            return making.make(change);
         }
-        if (release.get() != null) {
-            return making.make(making.upgrade(release.get(), false));
-        }
-        var change = new ConfigChangePlanner(console, from.get(), targets.get(), false);
-        return targets.get().isEmpty()
-                ? making.due(
-                        change,
-                        new RecommendationPresenter.Answers(lost.get(), away.get()),
-                        technique.get(),
-                        backups.get())
-                : making.make(change);
+        return making.due(change, new RecommendationPresenter.Answers(lost, unavailable), technique, backupsDirectory);
     }
 
-    @Override
-    CommandSpec spec() {
-        spec.usageMessage()
-                .customSynopsis(
-                        "stretchc plan [OPTION...] [TOPOLOGY]", "       stretchc plan SCENARIO [OPTION...] TOPOLOGY");
-        return super.spec();
+    private void checkUsage() {
+        if (arguments.size() > 1) {
+            String scenario = arguments.get(0);
+            throw new UsageException("There is no scenario " + Messages.of(scenario) + "."
+                    + Nearest.question(scenario, spec.subcommands().keySet()));
+        }
+        long listsGiven = Stream.of(lost, unavailable, toStop, targets)
+                .filter(values -> !values.isEmpty())
+                .count();
+        if (listsGiven > 1 || (listsGiven == 1 && upgradeVersion != null)) {
+            throw new UsageException(
+                    "Give one of --lost, --away, --stop, --release and --target; a plan does one of them.");
+        }
     }
 }

@@ -1,29 +1,38 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
-/** {@code stretchc plan evacuate}: plans how servers are relieved before they are stopped. */
-final class PlanEvacuateCommand extends Command {
-    final String help = says("""
-            Plan how servers, or all servers of a site, are relieved before they are stopped together for a
-            while.
+/** {@code stretchc plan evacuate}: plans how servers are drained before they are stopped. */
+@Command(
+        name = "evacuate",
+        description = {
+            "Plan how servers, or all servers of a site, are relieved before they are stopped together"
+                    + " for a while.",
+            "Leaders move off them. Streams that could not do without them get other servers, and"
+                    + " arbiters join if the meta group could not. `plan failback` brings leaders and streams"
+                    + " back."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc plan evacuate us_1 topologies/stretch.yaml -o plan.yaml",
+            "  stretchc plan evacuate --site us topologies/stretch.yaml -o plan.yaml"
+        })
+final class PlanEvacuateCommand extends AbstractCommand {
 
-            Leaders move off them. Streams that could not do without them get other servers, and arbiters join
-            if the meta group could not. `plan failback` brings leaders and streams back.
+    @Mixin
+    private final ChosenServers servers = new ChosenServers();
 
-              stretchc plan evacuate us_1 topologies/stretch.yaml -o plan.yaml
-              stretchc plan evacuate --site us topologies/stretch.yaml -o plan.yaml
-            """);
-    private final ChosenServers servers = with(new ChosenServers());
-    private final PlanChoices options = with(new PlanChoices());
+    @Mixin
+    private final PlanChoices options = new PlanChoices();
 
     @Override
     ExitCode run(Console console) {
-        return new PlanMaking(console, options.request(servers.file()))
+        return options.planMaking(console, servers.file())
                 .make((topology, input) -> Planner.plan(
                         input,
                         new Scenario.Evacuate(

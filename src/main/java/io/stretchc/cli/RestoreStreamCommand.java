@@ -8,49 +8,77 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.nats.CredentialsException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc restore-stream}: restores streams from disk into a live cluster. */
-final class RestoreStreamCommand extends Command {
-    final String help = says("""
-            Restore streams with their consumers from backups made by `stretchc backup` or the nats CLI.
+@Command(
+        name = "restore-stream",
+        description = {
+            "Restore streams with their consumers from backups made by `stretchc backup` or the nats CLI.",
+            "First reads every backup to its end. Refuses a backup that is cut off, changed or"
+                    + " incomplete, and a stream that exists already, before anything is changed. Ends when each"
+                    + " stream has a leader and all its replicas are current. A stream keeps its name, since"
+                    + " nats-server cannot restore it under another. Finds the login like `observe`."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc restore-stream backups/monday/acc1/foo --topology topologies/stretch.yaml",
+            "  stretchc restore-stream backups/monday --account acc1 --stream foo --tag dc:2 --context admin"
+        })
+final class RestoreStreamCommand extends AbstractCommand {
 
-            First reads every backup to its end. Refuses a backup that is cut off, changed or incomplete, and a
-            stream that exists already, before anything is changed. Ends when each stream has a leader and all
-            its replicas are current. A stream keeps its name, since nats-server cannot restore it under
-            another. Finds the login like `observe`.
+    @Parameters(
+            index = "0",
+            paramLabel = "DIR",
+            description = "Directory of one backup, or one with several backups below it.")
+    private String directory;
 
-              stretchc restore-stream backups/monday/acc1/foo --topology topologies/stretch.yaml
-              stretchc restore-stream backups/monday --account acc1 --stream foo --tag dc:2 --context admin
-            """);
-    private final Value<String> directory =
-            argument("DIR", "Directory of one backup, or one with several backups below it.");
-    private final Value<@Nullable String> topology =
-            text("--topology FILE", "Topology file, which names contexts to log in with.");
-    private final Value<@Nullable String> account = text("--account ACCOUNT", """
-            Only backups of this account; the target account for a backup that does not name its own.""");
-    private final Value<List<String>> streams =
-            texts("--stream STREAM", "Only streams with this name; may be repeated.");
-    private final Value<List<String>> tags =
-            texts("--tag TAG", "Place the streams by this tag, instead of their own; may be repeated.");
-    private final Value<@Nullable Integer> replicas =
-            number("--replicas N", "Number of replicas, 1 to 5, instead of their own.");
-    private final Value<Boolean> check =
-            flag("--check", "Only read the backups to their end, and report what is in them.");
-    private final ConnectionOptions connection = with(new ConnectionOptions());
+    @Option(
+            names = "--topology",
+            paramLabel = "FILE",
+            description = "Topology file, which names contexts to log in with.")
+    private @Nullable String topologyFile;
+
+    @Option(
+            names = "--account",
+            paramLabel = "ACCOUNT",
+            description = "Only backups of this account; the target account for a backup that does not name its own.")
+    private @Nullable String account;
+
+    @Option(names = "--stream", paramLabel = "STREAM", description = "Only streams with this name; may be repeated.")
+    private List<String> streams = List.of();
+
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            description = "Place the streams by this tag, instead of their own; may be repeated.")
+    private List<String> tags = List.of();
+
+    @Option(names = "--replicas", paramLabel = "N", description = "Number of replicas, 1 to 5, instead of their own.")
+    private @Nullable Integer replicas;
+
+    @Option(names = "--check", description = "Only read the backups to their end, and report what is in them.")
+    private boolean checkOnly;
+
+    @Mixin
+    private final ConnectionOptions connectionOptions = new ConnectionOptions();
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException, BackupException {
-        within(1, 5, replicas);
+        OptionChecks.requireInRange("--replicas", replicas, 1, 5);
         return new RestoreRun(
                         console,
-                        directory.get(),
-                        account.get(),
-                        streams.get(),
-                        tags.get(),
-                        replicas.get() == null ? 0 : replicas.get(),
-                        check.get(),
-                        connection.connection(),
-                        read(console, topology.get()))
+                        directory,
+                        account,
+                        streams,
+                        tags,
+                        replicas == null ? 0 : replicas,
+                        checkOnly,
+                        connectionOptions.connection(),
+                        readOptionalTopology(console, topologyFile))
                 .run();
     }
 }

@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Standard output that remembers whether it was written completely. A {@code PrintWriter} does not report a full disk, and a pipeline would then take half a report for a whole one. A reader that closes the pipe, as {@code head} does, does not count as a fault.
+ * Standard output that remembers write errors. A {@code PrintWriter} does not report a full disk, so a pipeline would
+ * take a truncated result for a complete one. A reader that closes the pipe, as {@code head} does, is no error.
  */
 final class ResultStream extends FilterOutputStream {
     private boolean failed;
@@ -14,8 +15,7 @@ final class ResultStream extends FilterOutputStream {
         super(out);
     }
 
-    /** Returns whether something could not be written although a reader wanted it. */
-    boolean failed() {
+    boolean hasFailed() {
         return failed;
     }
 
@@ -29,6 +29,7 @@ final class ResultStream extends FilterOutputStream {
         try {
             out.write(bytes, offset, length);
         } catch (IOException e) {
+            // Java reports EPIPE only through the operating system's message.
             failed |= !String.valueOf(e.getMessage()).contains("Broken pipe");
             throw e;
         }

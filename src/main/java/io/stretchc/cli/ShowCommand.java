@@ -13,22 +13,35 @@ import io.stretchc.render.Screen;
 import io.stretchc.render.ShellPlan;
 import io.stretchc.render.TextPlan;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc show}: displays a plan. */
-final class ShowCommand extends Command {
-    final String help = says("""
-            Show a plan: as text, Markdown, JSON or HTML, or as a runbook for a shell.
+@Command(
+        name = "show",
+        description = {
+            "Show a plan: as text, Markdown, JSON or HTML, or as a runbook for a shell.",
+            "Never connects to a cluster. Refuses a plan that was edited by hand."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {"  stretchc show plan.yaml --summary", "  stretchc show plan.yaml --format markdown > plan.md"})
+final class ShowCommand extends AbstractCommand {
 
-            Never connects to a cluster. Refuses a plan that was edited by hand.
+    @Parameters(index = "0", paramLabel = "PLAN", description = "Plan file; - for standard input.")
+    private String planFile;
 
-              stretchc show plan.yaml --summary
-              stretchc show plan.yaml --format markdown > plan.md
-            """);
-    private final Value<String> file = argument("PLAN", "Plan file; - for standard input.");
-    private final Value<Format> format = option("--format F", "text, markdown, json, html or shell.", Format.text);
-    private final Value<@Nullable String> journal = text("--journal FILE", """
-            Also show how far a run of `apply` has come, from its journal; in text, markdown and html.""");
-    private final Value<Boolean> summary = flag("--summary", "Show one line for each step; in text.");
+    @Option(names = "--format", paramLabel = "F", description = "text, markdown, json, html or shell.")
+    private Format format = Format.text;
+
+    @Option(
+            names = "--journal",
+            paramLabel = "FILE",
+            description = "Also show how far a run of `apply` has come, from its journal; in text, markdown and html.")
+    private @Nullable String journalFile;
+
+    @Option(names = "--summary", description = "Show one line for each step; in text.")
+    private boolean summary;
 
     /** The formats of a plan. */
     enum Format {
@@ -41,26 +54,23 @@ final class ShowCommand extends Command {
 
     @Override
     ExitCode run(Console console) {
-        if (journal.get() != null && (format.get() == Format.json || format.get() == Format.shell)) {
-            throw misuse("`--journal` can be used only with the formats text, markdown and html.");
+        if (journalFile != null && (format == Format.json || format == Format.shell)) {
+            throw new UsageException("`--journal` can be used only with the formats text, markdown and html.");
         }
-        if (summary.get() && format.get() != Format.text) {
-            throw misuse("`--summary` can be used only with the format text.");
+        if (summary && format != Format.text) {
+            throw new UsageException("`--summary` can be used only with the format text.");
         }
-        PlanCodec.Reading.Good good = PlanFile.read(file.get(), console);
-        PlanView view = new PlanView(good.plan(), good.id(), file.get().equals("-") ? "plan.yaml" : file.get());
-        if (journal.get() != null) {
-            view = view.with(JournalFile.states(journal.get(), good));
+        PlanCodec.Reading.Good good = PlanFile.read(planFile, console);
+        PlanView view = new PlanView(good.plan(), good.id(), planFile.equals("-") ? "plan.yaml" : planFile);
+        if (journalFile != null) {
+            view = view.with(JournalFile.states(journalFile, good));
         }
-        if (format.get() == Format.html) {
-            view = PlanFile.topology(view.plan(), file.get(), console)
+        if (format == Format.html) {
+            view = PlanFile.topology(view.plan(), planFile, console)
                     .map(view::from)
                     .orElse(view);
         }
-        console.print(
-                summary.get()
-                        ? TextPlan.summary(view, console.screen())
-                        : render(view, format.get(), console.screen()));
+        console.print(summary ? TextPlan.summary(view, console.screen()) : render(view, format, console.screen()));
         return ExitCode.OK;
     }
 

@@ -28,65 +28,100 @@ import io.stretchc.render.TextSurvival;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc simulate}: what a cluster survives. */
-final class SimulateCommand extends Command {
-    final String help = says("""
-            Show which losses of sites and servers the meta group, the streams and the consumers survive, and
-            the way back where they do not.
+@Command(
+        name = "simulate",
+        description = {
+            "Show which losses of sites and servers the meta group, the streams and the consumers"
+                    + " survive, and the way back where they do not.",
+            "Uses the topology alone, with the worst placement that it allows; or where streams really"
+                    + " are, with --snapshot or --live."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc simulate topologies/stretch.yaml",
+            "  stretchc simulate topologies/stretch.yaml --lose us_1,emea_1",
+            "  stretchc simulate topologies/three-site.yaml --failures 3 --format markdown",
+            "  stretchc simulate topologies/stretch.yaml --snapshot snapshot.json --lose us"
+        })
+final class SimulateCommand extends AbstractCommand {
 
-            Uses the topology alone, with the worst placement that it allows; or where streams really are, with
-            --snapshot or --live.
+    @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
+    private String topologyFile;
 
-              stretchc simulate topologies/stretch.yaml
-              stretchc simulate topologies/stretch.yaml --lose us_1,emea_1
-              stretchc simulate topologies/three-site.yaml --failures 3 --format markdown
-              stretchc simulate topologies/stretch.yaml --snapshot snapshot.json --lose us
-            """);
-    private final Value<String> file = argument("TOPOLOGY", "Topology file.");
-    private final Value<List<String>> lose = texts("--lose X[,X...]", """
-            Explain the loss of these sites and servers together; may be repeated for further cases.""");
-    private final Value<Integer> failures =
-            option("--failures K", "Try the loss of any 1 to K servers at once (default: ${DEFAULT-VALUE}).", 2);
-    private final Value<@Nullable String> snapshot =
-            text("--snapshot FILE", "Take the places of streams and consumers from a snapshot of `observe`.");
-    private final Value<Boolean> live = flag("--live", """
-            Take the places of streams and consumers from the live cluster. Finds the login like `observe`.""");
-    private final Value<@Nullable ServerVersion> version = parsed("--server-version V", """
-            Assume this nats-server release (default: the one that the snapshot or live cluster shows, else the declared
-            one).""", new VersionOption());
-    private final Value<DiffCommand.Format> format =
-            option("--format F", "text, markdown or json.", DiffCommand.Format.text);
-    private final ConnectionOptions connection = with(new ConnectionOptions());
+    @Option(
+            names = "--lose",
+            paramLabel = "X[,X...]",
+            hideParamSyntax = true,
+            description = "Explain the loss of these sites and servers together; may be repeated for further cases.")
+    private List<String> explainedLosses = List.of();
+
+    @Option(
+            names = "--failures",
+            paramLabel = "K",
+            description = "Try the loss of any 1 to K servers at once (default: ${DEFAULT-VALUE}).")
+    private int maxFailures = 2;
+
+    @Option(
+            names = "--snapshot",
+            paramLabel = "FILE",
+            description = "Take the places of streams and consumers from a snapshot of `observe`.")
+    private @Nullable String snapshotFile;
+
+    @Option(
+            names = "--live",
+            description = "Take the places of streams and consumers from the live cluster. Finds the login like"
+                    + " `observe`.")
+    private boolean observesLive;
+
+    @Option(
+            names = "--server-version",
+            paramLabel = "V",
+            converter = VersionOption.class,
+            description = "Assume this nats-server release (default: the one that the snapshot or live cluster shows,"
+                    + " else the declared one).")
+    private @Nullable ServerVersion version;
+
+    @Option(names = "--format", paramLabel = "F", description = "text, markdown or json.")
+    private ReportFormat format = ReportFormat.text;
+
+    @Mixin
+    private final ConnectionOptions connectionOptions = new ConnectionOptions();
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
-        atLeast(0, failures);
-        if (live.get() && snapshot.get() != null) {
-            throw misuse("--live and --snapshot cannot be used together: one observes a live cluster, the other reads a"
-                    + " file.");
+        OptionChecks.requireAtLeast("--failures", maxFailures, 0);
+        if (observesLive && snapshotFile != null) {
+            throw new UsageException(
+                    "--live and --snapshot cannot be used together: one observes a live cluster, the other reads a"
+                            + " file.");
         }
-        LiveTopology loaded = LiveTopology.loadFor(version.get(), file.get(), console);
+        LiveTopology loaded = LiveTopology.loadFor(version, topologyFile, console);
         ClusterSnapshot seen = seen(console, loaded);
-        if (seen != null && version.get() == null) {
-            loaded = LiveTopology.loadFor(seen.release().orElse(null), file.get(), console);
+        if (seen != null && version == null) {
+            loaded = LiveTopology.loadFor(seen.release().orElse(null), topologyFile, console);
         }
         ResolvedTopology topology =
                 seen == null ? loaded.topology() : loaded.adopting(seen).topology();
         int servers = topology.backbone().servers().size();
-        if (!Failures.feasible(servers, failures.get())) {
-            throw misuse("--failures " + failures.get() + " of " + servers + " servers are more than "
+        if (!Failures.feasible(servers, maxFailures)) {
+            throw new UsageException("--failures " + maxFailures + " of " + servers + " servers are more than "
                     + Failures.MOST_SETS + " cases; use a smaller number.");
         }
         List<Group> groups = seen == null ? Groups.declared(topology) : Groups.observed(seen, topology);
-        var recovery = new ForeseenRecovery(topology, new Plan.Source(file.get(), loaded.hash()), seen);
+        var recovery = new ForeseenRecovery(topology, new Plan.Source(topologyFile, loaded.hash()), seen);
         console.waits("the losses are tried");
         List<LossCase> losses =
-                lose.get().stream().map(names -> loss(topology, names)).toList();
-        SurvivalTable table = SurvivalTable.of(topology, groups, seen != null, losses, failures.get(), recovery::of);
+                explainedLosses.stream().map(names -> loss(topology, names)).toList();
+        SurvivalTable table = SurvivalTable.of(topology, groups, seen != null, losses, maxFailures, recovery::of);
         console.print(
-                switch (format.get()) {
-                    case text -> TextSurvival.render(table, !lose.get().isEmpty(), console.screen());
+                switch (format) {
+                    case text -> TextSurvival.render(table, !explainedLosses.isEmpty(), console.screen());
                     case markdown -> MarkdownSurvival.render(table);
                     case json -> JsonSurvival.render(table);
                 });
@@ -95,13 +130,13 @@ final class SimulateCommand extends Command {
 
     private @Nullable ClusterSnapshot seen(Console console, LiveTopology topology)
             throws QueryFault, CredentialsException {
-        if (snapshot.get() != null) {
-            return SnapshotFile.read(snapshot.get(), console);
+        if (snapshotFile != null) {
+            return SnapshotFile.read(snapshotFile, console);
         }
-        if (!live.get()) {
+        if (!observesLive) {
             return null;
         }
-        try (var source = new LiveSource(connection.connection(), console, topology.topology())) {
+        try (var source = new LiveSource(connectionOptions.connection(), console, topology.topology())) {
             return source.look();
         }
     }
@@ -118,7 +153,7 @@ final class SimulateCommand extends Command {
             } else if (allServers.contains(new ServerName(name))) {
                 servers.add(new ServerName(name));
             } else {
-                throw misuse(Messages.text(
+                throw new UsageException(Messages.text(
                         "--lose: the topology has no site or server `%s`; it has %s and %s.",
                         name, allSites, allServers));
             }

@@ -8,16 +8,21 @@ import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.diag.Messages;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /** The option that names an earlier snapshot of the same cluster. */
-final class SinceOption extends Options {
-    private final Value<@Nullable String> since =
-            text("--since FILE", "An earlier snapshot: nothing that it contains may be gone or have gone back.");
+final class SinceOption {
+
+    @Option(
+            names = "--since",
+            paramLabel = "FILE",
+            description = "An earlier snapshot: nothing that it contains may be gone or have gone back.")
+    private @Nullable String snapshotFile;
 
     /** Reads the snapshot; null if none was named. */
     @Nullable
     ClusterSnapshot read(Console console, LiveTopology topology) {
-        ClusterSnapshot before = since.get() == null ? null : SnapshotFile.read(since.get(), console);
+        ClusterSnapshot before = snapshotFile == null ? null : SnapshotFile.read(snapshotFile, console);
         if (before != null
                 && !before.cluster().equals(topology.topology().backbone().name())) {
             throw new CommandExitException(

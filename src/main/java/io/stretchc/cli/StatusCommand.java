@@ -24,9 +24,27 @@ import io.stretchc.render.TextStatus;
 import java.time.Duration;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc status}: compares the live cluster with its topology. */
-final class StatusCommand extends Command {
+@Command(
+        name = "status",
+        description = {
+            "Report the state of a live cluster, what is wrong, and which command comes next.",
+            "Changes nothing. Finds the login like `observe`."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc status topologies/stretch.yaml",
+            "  stretchc status topologies/stretch.yaml --watch",
+            "  stretchc status topologies/stretch.yaml --since before.json",
+            "  stretchc status topologies/stretch.yaml --snapshot snapshot.json --format json",
+            "  stretchc status topologies/stretch.yaml --format openmetrics > stretchc.prom"
+        })
+final class StatusCommand extends AbstractCommand {
     /** The formats of a status. */
     enum Format {
         text,
@@ -34,55 +52,70 @@ final class StatusCommand extends Command {
         openmetrics
     }
 
-    final String help = says("""
-            Report the state of a live cluster, what is wrong, and which command comes next.
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "TOPOLOGY",
+            description = "Topology file (default: $STRETCHC_TOPOLOGY, or that of the lab that runs).")
+    private @Nullable String topologyFile;
 
-            Changes nothing. Finds the login like `observe`.
+    @Option(
+            names = "--watch",
+            paramLabel = "SECONDS",
+            arity = "0..1",
+            fallbackValue = "3",
+            description = "Observe again every S seconds (default: 3) until interrupted: in place on a terminal,"
+                    + " otherwise a new block whenever something has changed.")
+    private @Nullable Integer watchSeconds;
 
-              stretchc status topologies/stretch.yaml
-              stretchc status topologies/stretch.yaml --watch
-              stretchc status topologies/stretch.yaml --since before.json
-              stretchc status topologies/stretch.yaml --snapshot snapshot.json --format json
-              stretchc status topologies/stretch.yaml --format openmetrics > stretchc.prom
-            """);
-    private final Value<@Nullable String> given =
-            optional("TOPOLOGY", "Topology file (default: $STRETCHC_TOPOLOGY, or that of the lab that runs).");
-    private final Value<@Nullable Integer> watch =
-            add(named("--watch SECONDS", """
-            Observe again every S seconds (default: 3) until interrupted: in place on a terminal, otherwise a new block
-            whenever something has changed.""").type(Integer.class).arity("0..1").fallbackValue("3"));
-    private final Value<Boolean> exitCode = flag("--exit-code", "End with 3 unless the cluster is healthy.");
-    private final Value<Format> format = option("--format F", """
-            text, json, or openmetrics: metrics for Prometheus, by way of the node exporter.""", Format.text);
-    private final Value<@Nullable String> backups = text("--backups DIR", """
-            With openmetrics: also tell up to when the backups in this directory have the messages of each stream.""");
-    private final SinceOption since = with(new SinceOption());
-    private final LookOptions options = with(new LookOptions());
+    @Option(names = "--exit-code", description = "End with 3 unless the cluster is healthy.")
+    private boolean usesExitCode;
+
+    @Option(
+            names = "--format",
+            paramLabel = "F",
+            description = "text, json, or openmetrics: metrics for Prometheus, by way of the node exporter.")
+    private Format format = Format.text;
+
+    @Option(
+            names = "--backups",
+            paramLabel = "DIR",
+            description = "With openmetrics: also tell up to when the backups in this directory have the messages of"
+                    + " each stream.")
+    private @Nullable String backupsDirectory;
+
+    @Mixin
+    private final SinceOption since = new SinceOption();
+
+    @Mixin
+    private final LookOptions source = new LookOptions();
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException, BackupException {
-        within(1, 3600, watch);
-        if (watch.get() != null && !options.live()) {
-            throw misuse(
+        OptionChecks.requireInRange("--watch", watchSeconds, 1, 3600);
+        if (watchSeconds != null && !source.live()) {
+            throw new UsageException(
                     "--watch and --snapshot cannot be used together: one observes a live cluster, the other reads a"
                             + " file.");
         }
-        if (watch.get() != null && format.get() == Format.openmetrics) {
-            throw misuse("--watch and --format openmetrics cannot be used together: a file of metrics holds one look.");
+        if (watchSeconds != null && format == Format.openmetrics) {
+            throw new UsageException(
+                    "--watch and --format openmetrics cannot be used together: a file of metrics holds one look.");
         }
-        if (backups.get() != null && format.get() != Format.openmetrics) {
-            throw misuse("--backups needs --format openmetrics: only the metrics tell how old backups are.");
+        if (backupsDirectory != null && format != Format.openmetrics) {
+            throw new UsageException(
+                    "--backups needs --format openmetrics: only the metrics tell how old backups are.");
         }
-        SavedStreams saved = backups.get() == null ? null : SavedStreams.below(backups.get());
-        String file = topology(given.get(), options.connection, console);
-        return options.compare(console, file, (topology, live) -> {
+        SavedStreams saved = backupsDirectory == null ? null : SavedStreams.below(backupsDirectory);
+        String file = source.connectionOptions.chooseTopologyFile(console, topologyFile);
+        return source.compare(console, file, (topology, live) -> {
             ClusterSnapshot before = since.read(console, topology);
-            var view = new View(console, topology, before, options.typed(file));
-            if (watch.get() == null) {
+            var view = new View(console, topology, before, source.typed(file));
+            if (watchSeconds == null) {
                 return once(view, live, saved);
             }
-            new Watcher(console, console.terminal().out() && format.get() == Format.text, Watcher::pause)
-                    .run(() -> block(view, live), Duration.ofSeconds(watch.get()));
+            new Watcher(console, console.terminal().out() && format == Format.text, Watcher::pause)
+                    .run(() -> block(view, live), Duration.ofSeconds(watchSeconds));
             return ExitCode.OK;
         });
     }
@@ -90,7 +123,7 @@ final class StatusCommand extends Command {
     private ExitCode once(View view, LiveSource live, @Nullable SavedStreams saved)
             throws QueryFault, CredentialsException {
         Console console = view.console();
-        Survey survey = options.survey(console, view.topology(), live);
+        Survey survey = source.survey(console, view.topology(), live);
         ClusterSnapshot seen = survey.snapshot();
         LiveTopology there = view.topology().adopting(seen);
         if (LookOptions.refuses(console, there.census(seen))) {
@@ -99,16 +132,16 @@ final class StatusCommand extends Command {
         ClusterStatus status = view.status(survey);
         ReplacementResolver.of(view.topology().topology(), seen).notes().forEach(console::say);
         console.print(
-                format.get() == Format.openmetrics
+                format == Format.openmetrics
                         ? MetricsStatus.render(
                                 status,
                                 Reserve.of(there.topology(), seen),
                                 saved == null
                                         ? new TreeMap<>()
                                         : saved.upTo(seen, console.clock().now()),
-                                options.live() ? console.clock().now() : null)
+                                source.live() ? console.clock().now() : null)
                         : render(console, status));
-        return exitCode.get() && status.state() != ClusterState.HEALTHY ? ExitCode.DIFFERENT : ExitCode.OK;
+        return usesExitCode && status.state() != ClusterState.HEALTHY ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
     private String block(View view, LiveSource live) {
@@ -138,12 +171,10 @@ final class StatusCommand extends Command {
     }
 
     private String nothing(String state, String why) {
-        return format.get() == Format.json ? JsonStatus.nothing(state, why) : state + ": " + why + "\n";
+        return format == Format.json ? JsonStatus.nothing(state, why) : state + ": " + why + "\n";
     }
 
     private String render(Console console, ClusterStatus status) {
-        return format.get() == Format.json
-                ? JsonStatus.render(status)
-                : new TextStatus(console.screen()).render(status);
+        return format == Format.json ? JsonStatus.render(status) : new TextStatus(console.screen()).render(status);
     }
 }

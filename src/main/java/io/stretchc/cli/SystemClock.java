@@ -4,23 +4,27 @@ import io.stretchc.recovery.run.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The clock of this machine. */
+/** The real clock. */
 final class SystemClock implements Clock {
-    private final long created = System.nanoTime();
-    private final boolean process;
+    private final long startNanos;
 
-    /** A clock for a part of this process. */
-    SystemClock() {
-        this(false);
+    private SystemClock(long startNanos) {
+        this.startNanos = startNanos;
     }
 
-    /**
-     * A clock.
-     *
-     * @param process whether the program is all that this process does, so that it began with the process
-     */
-    SystemClock(boolean process) {
-        this.process = process;
+    /** Creates a clock for a command that starts now, inside a process that also does other things. */
+    static SystemClock sinceNow() {
+        return new SystemClock(System.nanoTime());
+    }
+
+    /** Creates a clock for the command that this process was started for, so that the JVM's start-up time counts. */
+    static SystemClock sinceProcessStart() {
+        Duration uptime = ProcessHandle.current()
+                .info()
+                .startInstant()
+                .map(start -> Duration.between(start, Instant.now()))
+                .orElse(Duration.ZERO);
+        return new SystemClock(System.nanoTime() - uptime.toNanos());
     }
 
     @Override
@@ -35,14 +39,7 @@ final class SystemClock implements Clock {
 
     @Override
     public long begun() {
-        return process
-                ? ProcessHandle.current()
-                        .info()
-                        .startInstant()
-                        .map(start -> System.nanoTime()
-                                - Duration.between(start, Instant.now()).toNanos())
-                        .orElse(created)
-                : created;
+        return startNanos;
     }
 
     @Override

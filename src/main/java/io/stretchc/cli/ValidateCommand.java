@@ -8,30 +8,52 @@ import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code stretchc validate}: reports every finding about topologies in one run. */
-final class ValidateCommand extends Command {
-    final String help = says("""
-            Check topologies, first against the schema, then for meaning; report all findings in one run.
+@Command(
+        name = "validate",
+        description =
+                "Check topologies, first against the schema, then for meaning; report all findings in one" + " run.",
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc validate topologies/*.yaml --format sarif > findings.sarif")
+final class ValidateCommand extends AbstractCommand {
 
-              stretchc validate topologies/*.yaml --format sarif > findings.sarif
-            """);
-    private final Value<List<String>> files = arguments("1..*", "TOPOLOGY...", "Topology files; - is standard input.");
-    private final Value<Reporter.Format> format =
-            option("--format F", "text, json, sarif or github.", Reporter.Format.text);
-    private final Value<Boolean> strict = flag("--strict", "Fail on warnings, too.");
-    private final Value<Path> out = option("--out DIR", """
-            Compiled files (default: out). --strict does not fail on kinds of warnings that are newer.""", Path.of("out"));
-    private final Value<@Nullable ServerVersion> version = parsed("--server-version V", """
-            Check for this nats-server version instead of the declared one.""", new VersionOption());
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "TOPOLOGY...",
+            hideParamSyntax = true,
+            description = "Topology files; - is standard input.")
+    private List<String> topologyFiles = List.of();
+
+    @Option(names = "--format", paramLabel = "F", description = "text, json, sarif or github.")
+    private Reporter.Format format = Reporter.Format.text;
+
+    @Option(names = "--strict", description = "Fail on warnings, too.")
+    private boolean strict;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Compiled files (default: out). --strict does not fail on kinds of warnings that are newer.")
+    private Path configDirectory = Path.of("out");
+
+    @Option(
+            names = "--server-version",
+            paramLabel = "V",
+            converter = VersionOption.class,
+            description = "Check for this nats-server version instead of the declared one.")
+    private @Nullable ServerVersion version;
 
     @Override
     ExitCode run(Console console) {
-        List<TopologyLoader.Loaded> loaded = files.get().stream()
-                .map(f -> TopologyLoader.load(console, f, version.get()))
+        List<TopologyLoader.Loaded> loaded = topologyFiles.stream()
+                .map(f -> TopologyLoader.load(console, f, version))
                 .toList();
-        var reporter = new Reporter(strict.get(), out.get());
-        console.print(Reporter.render(loaded, format.get(), console.screen()));
+        var reporter = new Reporter(strict, configDirectory);
+        console.print(Reporter.render(loaded, format, console.screen()));
         console.say(Reporter.view(loaded).summary());
         reporter.notCounted(loaded).ifPresent(console::say);
         return reporter.fails(loaded) ? ExitCode.INVALID : ExitCode.OK;

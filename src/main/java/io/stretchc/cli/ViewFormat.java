@@ -5,12 +5,12 @@ import io.stretchc.render.Screen;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The formats in which a live cluster is shown. */
+/** The choice between text and JSON output. The constants are spelled as the user types them. */
 enum ViewFormat {
     text,
     json;
 
-    /** Prints a result in this format. */
+    /** Prints a result, calling only the renderer for this format. */
     void print(Console console, Supplier<String> json, Function<Screen, String> text) {
         console.print(this == ViewFormat.json ? json.get() : text.apply(console.screen()));
     }

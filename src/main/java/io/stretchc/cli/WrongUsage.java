@@ -5,26 +5,25 @@ import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Nearest;
 import java.io.PrintWriter;
+import java.util.Optional;
 import picocli.CommandLine;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Reports a command line that cannot be parsed: what is wrong, what may be meant, and the synopsis. */
+/** Reports an invalid command line: the mistake, a suggestion if there is one, and the synopsis. */
 final class WrongUsage implements CommandLine.IParameterExceptionHandler {
     @Override
     public int handleParseException(ParameterException e, String[] args) {
         CommandLine command = e.getCommandLine();
         PrintWriter err = command.getErr();
         String message = e instanceof UnmatchedArgumentException unmatched
-                ? unmatched(unmatched, command)
+                ? describeUnmatched(unmatched.getUnmatched().get(0), command)
                 : Messages.sentence(String.valueOf(e.getMessage()));
         err.println("stretchc: " + message);
-        boolean lost = !command.getSubcommands().isEmpty()
+        boolean lacksSubcommand = !command.getSubcommands().isEmpty()
                 && command.getCommandSpec().positionalParameters().isEmpty()
                 && !(e instanceof UnmatchedArgumentException);
-        if (lost) {
+        if (lacksSubcommand) {
             command.usage(err);
         } else {
             err.print("Usage: " + command.getHelp().synopsis("Usage: ".length()));
@@ -33,38 +32,35 @@ final class WrongUsage implements CommandLine.IParameterExceptionHandler {
         return ExitCode.USAGE.number();
     }
 
-    private static String unmatched(UnmatchedArgumentException e, CommandLine command) {
-        String first = e.getUnmatched().get(0);
-        if (first.startsWith("-") && first.length() > 1) {
-            String name = first.replaceFirst("=.*", "");
-            return "There is no option " + Messages.of(name) + "."
+    private static String describeUnmatched(String argument, CommandLine command) {
+        if (argument.startsWith("-") && argument.length() > 1) {
+            String option = argument.replaceFirst("=.*", "");
+            return "There is no option " + Messages.of(option) + "."
                     + Nearest.question(
-                            name, command.getCommandSpec().optionsMap().keySet());
+                            option, command.getCommandSpec().optionsMap().keySet());
         }
-        if (!command.getSubcommands().isEmpty()) {
-            CommandLine lab = command.getSubcommands().get("lab");
-            String meant = first.equals("check")
-                    ? "validate"
-                    : first.matches(".+\\.ya?ml")
-                            ? "plan " + ShownWord.of(first)
-                            : lab != null && lab.getSubcommands().containsKey(first) ? "lab " + first : "";
-            return "There is no command " + Messages.of(first) + "."
-                    + (meant.isEmpty()
-                            ? Nearest.question(first, command.getSubcommands().keySet())
-                            : " Did you mean `" + meant + "`?");
+        if (command.getSubcommands().isEmpty()) {
+            return Messages.of(argument) + " is an unexpected argument.";
         }
-        return Messages.of(first) + " is an unexpected argument.";
+        String suggestion = guessCommand(argument, command)
+                .map(guess -> " Did you mean `" + guess + "`?")
+                .orElseGet(() ->
+                        Nearest.question(argument, command.getSubcommands().keySet()));
+        return "There is no command " + Messages.of(argument) + "." + suggestion;
     }
 
-    /** Parses a whole number; the library's own message would be "not an int". */
-    static final class WholeNumber implements ITypeConverter<Integer> {
-        @Override
-        public Integer convert(String value) {
-            try {
-                return Integer.valueOf(value);
-            } catch (NumberFormatException e) {
-                throw new TypeConversionException(Messages.of(value) + " is not a whole number");
-            }
+    /** Recognises common mistakes that are not misspellings. */
+    private static Optional<String> guessCommand(String argument, CommandLine command) {
+        if (argument.equals("check")) {
+            return Optional.of("validate");
         }
+        if (argument.matches(".+\\.ya?ml")) {
+            return Optional.of("plan " + ShownWord.of(argument));
+        }
+        CommandLine lab = command.getSubcommands().get("lab");
+        if (lab != null && lab.getSubcommands().containsKey(argument)) {
+            return Optional.of("lab " + argument);
+        }
+        return Optional.empty();
     }
 }

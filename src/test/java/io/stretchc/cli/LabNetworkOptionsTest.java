@@ -26,10 +26,6 @@ class LabNetworkOptionsTest {
     }
 
     private static LabNetworkOptions parsed(String line) {
-        var options = new LabNetworkOptions();
-        var spec = CommandLine.Model.CommandSpec.create();
-        options.all.forEach(spec::add);
-        new CommandLine(spec).parseArgs(line.split(" ", -1));
-        return options;
+        return CommandLine.populateCommand(new LabNetworkOptions(), line.split(" ", -1));
     }
 }

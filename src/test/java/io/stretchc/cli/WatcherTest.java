@@ -26,7 +26,7 @@ final class WatcherTest {
                 new Terminal(terminal, terminal, 80),
                 Terminal.NONE,
                 LocalClusters.NONE,
-                new SystemClock());
+                SystemClock.sinceNow());
         var left = new ArrayDeque<>(List.of(blocks));
         new Watcher(console, terminal, interval -> {
                     assertThat(interval).isEqualTo(Duration.ofSeconds(3));

@@ -1,0 +1,60 @@
+package io.stretchc.cli;
+
+import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.TopologyLoader;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.diag.StretchcException;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The base of all subcommands: provides the console, and turns the result or an expected exception into an exit code. */
+abstract class AbstractCommand implements Callable<Integer> {
+    /** The footer heading of a command with one example. */
+    static final String EXAMPLE = "%nExample:%n";
+
+    /** The footer heading of a command with several examples. */
+    static final String EXAMPLES = "%nExamples:%n";
+
+    @Spec
+    private CommandSpec spec;
+
+    /**
+     * Runs the command.
+     *
+     * @throws StretchcException to print its message and exit with the code for its kind
+     * @throws UsageException to print its message and the synopsis of the command
+     */
+    abstract ExitCode run(Console console) throws StretchcException;
+
+    @Override
+    public final Integer call() {
+        Console console = ((StretchcCommand) rootSpec().userObject()).console();
+        console.waits("`" + spec.qualifiedName() + "` is at work");
+        return runAndReportErrors(console).number();
+    }
+
+    private ExitCode runAndReportErrors(Console console) {
+        try {
+            return run(console);
+        } catch (UsageException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        } catch (StretchcException e) {
+            return console.end(ExitCode.of(e), e.getMessage());
+        } catch (CommandExitException e) {
+            return e.getMessage() == null ? e.exit() : console.end(e.exit(), e.getMessage());
+        }
+    }
+
+    final CommandSpec rootSpec() {
+        return spec.root();
+    }
+
+    static @Nullable ResolvedTopology readOptionalTopology(Console console, @Nullable String file) {
+        return file == null ? null : TopologyLoader.read(console, file, null);
+    }
+}

@@ -1,0 +1,47 @@
+package io.stretchc.cli;
+
+import java.util.ArrayList;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Runs the innermost command of a parsed command line, after rejecting two mistakes that picocli accepts. */
+final class CommandExecutor implements IExecutionStrategy {
+    @Override
+    public int execute(ParseResult root) {
+        ParseResult command = root;
+        while (command.hasSubcommand()) {
+            if (command.commandSpec().parent() != null) {
+                rejectOptionsBeforeSubcommand(command);
+            }
+            command = command.subcommand();
+        }
+        rejectUnknownSubcommand(command);
+        return new CommandLine.RunLast().execute(root);
+    }
+
+    /** In {@code plan --lost us recover}, the option belongs to {@code plan}, and the subcommand would ignore it. */
+    private static void rejectOptionsBeforeSubcommand(ParseResult parent) {
+        if (!parent.matchedOptions().isEmpty()) {
+            CommandSpec subcommand = parent.subcommand().commandSpec();
+            String option = parent.matchedOptions().get(0).longestName();
+            throw new ParameterException(
+                    subcommand.commandLine(), "Put `" + option + "` behind `" + subcommand.name() + "`.");
+        }
+    }
+
+    /** For {@code lab nonsense --help}, picocli would print the help of {@code lab} and report success. */
+    private static void rejectUnknownSubcommand(ParseResult command) {
+        CommandSpec spec = command.commandSpec();
+        var arguments = new ArrayList<>(command.unmatched());
+        if (command.isUsageHelpRequested()) {
+            command.matchedPositionals().forEach(positional -> arguments.addAll(positional.originalStringValues()));
+        }
+        if (!spec.subcommands().isEmpty() && arguments.stream().anyMatch(argument -> !argument.startsWith("-"))) {
+            throw new UnmatchedArgumentException(spec.commandLine(), arguments);
+        }
+    }
+}

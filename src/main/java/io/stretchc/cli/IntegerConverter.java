@@ -1,0 +1,17 @@
+package io.stretchc.cli;
+
+import io.stretchc.language.diag.Messages;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Parses an integer, with a clearer message than picocli's "not an int". */
+final class IntegerConverter implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+        try {
+            return Integer.valueOf(value);
+        } catch (NumberFormatException e) {
+            throw new TypeConversionException(Messages.of(value) + " is not a whole number");
+        }
+    }
+}

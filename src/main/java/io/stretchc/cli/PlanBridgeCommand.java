@@ -1,0 +1,51 @@
+package io.stretchc.cli;
+
+import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.release.Technique;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code stretchc plan bridge}: plans a temporary failover from a site that will return with its data. */
+@Command(
+        name = "bridge",
+        description = {
+            "Plan how to go on without a site that will come back with its data.",
+            "Restores the quorum of the meta group. No server is removed, and streams stay where they" + " are."
+        },
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc plan bridge --lost us topologies/stretch.yaml -o plan.yaml")
+final class PlanBridgeCommand extends AbstractCommand {
+    @Option(
+            names = "--technique",
+            paramLabel = "T",
+            converter = EnumConverter.ForTechnique.class,
+            description = PlanCommand.TECHNIQUE_HELP)
+    private @Nullable Technique technique;
+
+    @Mixin
+    private final PlanChoices options = new PlanChoices();
+
+    @Option(
+            names = "--lost",
+            paramLabel = "X[,X...]",
+            hideParamSyntax = true,
+            required = true,
+            description = "Sites and servers that are lost.")
+    private List<String> lost;
+
+    @Mixin
+    private final TopologyArgument topology = new TopologyArgument();
+
+    @Override
+    ExitCode run(Console console) {
+        var scenario = new Scenario.Bridge(FailureScope.named(lost));
+        return options.planMaking(console, topology.file()).make(PlanMaking.of(scenario), technique, null);
+    }
+}

@@ -1,0 +1,58 @@
+package io.stretchc.cli;
+
+import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code stretchc plan fallback}: plans how streams are re-replicated while one of their servers is unreachable. */
+@Command(
+        name = "fallback",
+        description = {
+            "Plan how streams get their missing replicas back while one of their servers is silent.",
+            "Each stream gets a replica on a spare server that is lent the tags, moves to a fallback of"
+                    + " its placement, or waits: whichever is safest, then whichever moves the least data. --undo"
+                    + " brings streams home."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc plan fallback topologies/stretch.yaml -o plan.yaml",
+            "  stretchc plan fallback --stream acc1/foo topologies/stretch.yaml -o plan.yaml",
+            "  stretchc plan fallback --undo topologies/stretch.yaml -o plan.yaml"
+        })
+final class PlanFallbackCommand extends AbstractCommand {
+    @Mixin
+    private final PlanChoices options = new PlanChoices();
+
+    @Option(
+            names = "--stream",
+            paramLabel = "ACCOUNT/STREAM",
+            description = "Only this stream; may be repeated (default: all streams).")
+    private List<String> streams = List.of();
+
+    @Option(names = "--undo", description = "Bring streams that fell back home, and give lent tags back.")
+    private boolean undo;
+
+    @Mixin
+    private final TopologyArgument topology = new TopologyArgument();
+
+    @Override
+    ExitCode run(Console console) {
+        List<StreamId> streamIds =
+                streams.stream().map(PlanFallbackCommand::parseStream).toList();
+        return options.planMaking(console, topology.file()).make(PlanMaking.of(new Scenario.Fallback(streamIds, undo)));
+    }
+
+    private static StreamId parseStream(String argument) {
+        int slash = argument.indexOf('/');
+        if (slash < 1 || slash == argument.length() - 1) {
+            throw new UsageException("'" + argument + "' is not a stream; name it as ACCOUNT/STREAM.");
+        }
+        return new StreamId(argument.substring(0, slash), argument.substring(slash + 1));
+    }
+}

@@ -1,0 +1,35 @@
+package io.stretchc.cli;
+
+import io.stretchc.application.plan.ConfigChangePlanner;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code stretchc plan purge}: plans the removal of stale peers, and of servers that the topology does not declare. */
+@Command(
+        name = "purge",
+        description = {
+            "Plan how to remove every trace of servers that the topology does not declare.",
+            "They may be members of the meta group, peers of streams and consumers, servers that still"
+                    + " run, and reserves that are no longer needed."
+        },
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc plan purge topologies/stretch.yaml -o plan.yaml")
+final class PlanPurgeCommand extends AbstractCommand {
+    @Option(names = "--from", paramLabel = "OLD", description = PlanCommand.FROM_HELP)
+    private @Nullable String oldTopology;
+
+    @Mixin
+    private final PlanChoices options = new PlanChoices();
+
+    @Mixin
+    private final TopologyArgument topology = new TopologyArgument();
+
+    @Override
+    ExitCode run(Console console) {
+        return options.planMaking(console, topology.file()).make(ConfigChangePlanner.purge(console, oldTopology));
+    }
+}

@@ -1,0 +1,52 @@
+package io.stretchc.cli;
+
+import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.Scenario;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stretchc plan replace}: plans how another server takes over from one that is permanently lost. */
+@Command(
+        name = "replace",
+        description = {
+            "Plan how another server takes the role of one that is gone for good.",
+            "That is its replacement in the topology, under a new name; or, with --by, a running"
+                    + " server, which gets its tags."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc plan replace us_2 topologies/stretch.yaml -o plan.yaml",
+            "  stretchc plan replace us_2 --by us_3 topologies/stretch.yaml -o plan.yaml"
+        })
+final class PlanReplaceCommand extends AbstractCommand {
+    @Mixin
+    private final PlanChoices options = new PlanChoices();
+
+    @Option(
+            names = "--by",
+            paramLabel = "SERVER",
+            description = "A running server, or a replacement that is kept ready.")
+    private @Nullable String successor;
+
+    @Parameters(
+            arity = "2",
+            paramLabel = "SERVER TOPOLOGY",
+            hideParamSyntax = true,
+            description = "Server that is gone for good, then the topology file.")
+    private List<String> arguments;
+
+    @Override
+    ExitCode run(Console console) {
+        var lostServer = new ServerName(arguments.get(0));
+        String topologyFile = arguments.get(arguments.size() - 1);
+        var scenario = new Scenario.Replace(lostServer, successor == null ? null : new ServerName(successor));
+        return options.planMaking(console, topologyFile).make(PlanMaking.of(scenario));
+    }
+}
