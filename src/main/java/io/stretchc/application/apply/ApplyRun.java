@@ -28,13 +28,13 @@ import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
-import io.stretchc.recovery.run.ChangedValues;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.ObservedProgress;
 import io.stretchc.recovery.run.PlannedEnd;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.run.StreamSettingConflicts;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
@@ -141,7 +141,7 @@ public final class ApplyRun {
         }
         boolean resumesFromJournal = touched(progress);
         var staleness = new StalePlanCheck(comparison, plan, source, topology, backups, seen);
-        ChangedValues.check(plan, progress, seen);
+        StreamSettingConflicts.check(plan, progress, seen);
         if (!resumesFromJournal) {
             reconstructed = reconstructProgress(topology, seen);
         }
@@ -198,7 +198,7 @@ public final class ApplyRun {
     }
 
     private List<Entry> reconstructProgress(LiveTopology topology, ClusterSnapshot seen) {
-        return ObservedProgress.entries(
+        return ObservedProgress.reconstruct(
                 plan,
                 topology.topology().backbone(),
                 seen,

@@ -80,7 +80,7 @@ record StalePlanCheck(
             }
             throw ApplyFailure.refused("%s", text);
         }
-        refuseIfChanged(Staleness.between(plan, ((PlanResult.Planned) now).plan(), seen));
+        refuseIfChanged(Staleness.findDifferences(plan, ((PlanResult.Planned) now).plan(), seen));
         return Optional.empty();
     }
 
@@ -90,7 +90,7 @@ record StalePlanCheck(
      */
     void checkResumedRun() throws ApplyFailure {
         if (planAgain() instanceof PlanResult.Planned now) {
-            refuseIfChanged(Staleness.greaterRisks(plan, now.plan()));
+            refuseIfChanged(Staleness.findGreaterRisks(plan, now.plan()));
         }
     }
 

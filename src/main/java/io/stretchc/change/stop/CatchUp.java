@@ -15,11 +15,11 @@ import java.util.List;
 /**
  * How far servers have caught up after a restart.
  *
- * @param silent servers that do not answer, or whose JetStream is off
- * @param outside servers that do not keep up with the meta leader
- * @param replicas number of replicas of streams and durable consumers on these servers
- * @param current those of them that answer and keep up
- * @param missing entries that the others lack, all together
+ * @param silent the servers that are unreachable
+ * @param outside the voting servers that do not keep up with the meta leader
+ * @param replicas the number of stream and durable consumer replicas on these servers
+ * @param current how many of these replicas are reachable and keep up with their leaders
+ * @param missing the total lag of the other stream replicas, in Raft entries
  */
 public record CatchUp(
         @JsonProperty("silent") List<ServerName> silent,
@@ -27,45 +27,46 @@ public record CatchUp(
         @JsonProperty("replicas") int replicas,
         @JsonProperty("current") int current,
         @JsonProperty("missing_entries") long missing) {
-    /** How far the servers are in this look. */
-    public static CatchUp of(ResolvedTopology topology, ClusterSnapshot seen, Collection<ServerName> servers) {
-        var who = new MembershipView(topology.backbone(), seen);
-        List<Member> voters = seen.meta().members();
-        List<ServerName> silent =
-                servers.stream().filter(s -> who.server(s).isEmpty()).toList();
-        List<ServerName> outside = servers.stream()
-                .filter(s -> !silent.contains(s) && votes(topology, s))
-                .filter(s -> voters.stream().noneMatch(m -> m.is(s) && who.works(m)))
+    /** Measures the servers in one snapshot. */
+    public static CatchUp of(ResolvedTopology topology, ClusterSnapshot snapshot, Collection<ServerName> servers) {
+        var membership = new MembershipView(topology.backbone(), snapshot);
+        List<Member> voters = snapshot.meta().members();
+        List<ServerName> unreachable = servers.stream()
+                .filter(server -> membership.server(server).isEmpty())
+                .toList();
+        List<ServerName> notCurrent = servers.stream()
+                .filter(server -> !unreachable.contains(server) && isVoter(topology, server))
+                .filter(server -> voters.stream().noneMatch(peer -> peer.is(server) && membership.works(peer)))
                 .toList();
         var replicas = new ArrayList<Boolean>();
-        long missing = 0;
-        for (StreamState stream : seen.streams()) {
-            for (Member m : mine(stream.members(), servers)) {
-                boolean there = stream.now().leader() != null && who.works(m);
-                replicas.add(there);
-                missing += there ? 0 : m.now().lag();
+        long missingEntries = 0;
+        for (StreamState stream : snapshot.streams()) {
+            for (Member peer : peersOn(stream.members(), servers)) {
+                boolean isCurrent = stream.now().leader() != null && membership.works(peer);
+                replicas.add(isCurrent);
+                missingEntries += isCurrent ? 0 : peer.now().lag();
             }
             for (ConsumerState consumer : stream.consumers()) {
-                for (Member m : mine(consumer.members(), servers)) {
+                for (Member peer : peersOn(consumer.members(), servers)) {
                     if (consumer.durable()) {
-                        replicas.add(consumer.now() != null && who.works(m));
+                        replicas.add(consumer.now() != null && membership.works(peer));
                     }
                 }
             }
         }
         int current = (int) replicas.stream().filter(r -> r).count();
-        return new CatchUp(silent, outside, replicas.size(), current, missing);
+        return new CatchUp(unreachable, notCurrent, replicas.size(), current, missingEntries);
     }
 
-    private static boolean votes(ResolvedTopology topology, ServerName server) {
+    private static boolean isVoter(ResolvedTopology topology, ServerName server) {
         return topology.backbone().voters().stream().anyMatch(v -> v.name().equals(server));
     }
 
-    private static List<Member> mine(List<Member> members, Collection<ServerName> servers) {
-        return members.stream().filter(m -> m.on(servers)).toList();
+    private static List<Member> peersOn(List<Member> members, Collection<ServerName> servers) {
+        return members.stream().filter(peer -> peer.on(servers)).toList();
     }
 
-    /** Returns whether everything is there again. */
+    /** Returns whether all servers are reachable and all their replicas are current. */
     public boolean complete() {
         return silent.isEmpty() && outside.isEmpty() && current == replicas;
     }

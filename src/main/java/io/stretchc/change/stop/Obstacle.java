@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 /**
  * A reason not to stop servers now.
  *
- * @param subject the group or server that it is about
- * @param text a sentence
+ * @param subject the Raft group, server or cluster that is affected
+ * @param text the explanation for the operator
  */
 public record Obstacle(
         @JsonProperty("kind") Kind kind,
@@ -14,22 +14,22 @@ public record Obstacle(
         @JsonProperty("text") String text) {
     /** The kinds of obstacles, in the order in which they are listed. */
     public enum Kind {
-        /** The meta group has no leader that is known. */
+        /** The meta group has no known leader. */
         @JsonProperty("no_meta_leader")
         NO_META_LEADER,
-        /** Too few members would be left for a majority. */
+        /** A Raft group has no leader, or would lose its quorum. */
         @JsonProperty("no_quorum")
         NO_QUORUM,
-        /** The only copy is on a server that is to be stopped. */
+        /** The only replica is on a server that is to be stopped. */
         @JsonProperty("single_replica")
         SINGLE_REPLICA,
-        /** The only copy is in the memory of a server that is to be stopped. */
+        /** The only replica with messages uses memory storage, on a server that is to be stopped. */
         @JsonProperty("only_in_memory")
         ONLY_IN_MEMORY,
         /** A replica does not keep up with its leader. */
         @JsonProperty("not_current")
         NOT_CURRENT,
-        /** Replicas move or are added or removed. */
+        /** A stream is being moved or scaled, or lacks a replica. */
         @JsonProperty("move_in_flight")
         MOVE_IN_FLIGHT,
         /** Leaf nodes would have no server left to connect to. */

@@ -5,14 +5,14 @@ import io.stretchc.language.topology.ServerName;
 import java.util.List;
 
 /**
- * The answer to whether servers can be stopped now.
+ * The result of {@code ok-to-stop}.
  *
- * @param servers the servers that were asked about
- * @param looks number of observations
- * @param obstacles what stands against stopping all of them at once; empty if nothing does
- * @param atOnce a largest set of them that can be stopped at once
- * @param margin how many more members the meta group can lose once the servers are stopped; 0 if they cannot be stopped
- * @param tight the number of streams that then stop with the next replica; 0 if the servers cannot be stopped
+ * @param servers the servers that were asked about, or the subset that suffices
+ * @param looks the number of snapshots that were checked
+ * @param obstacles the reasons not to stop all of them at once
+ * @param atOnce a maximal subset that can be stopped at once
+ * @param margin how many more peers the meta group can lose once the servers are stopped; 0 if they cannot be stopped
+ * @param tight the number of streams that can then lose no further replica; 0 if the servers cannot be stopped
  */
 public record StopAnswer(
         @JsonProperty("cluster") String cluster,

@@ -1,3 +1,3 @@
-/** Whether servers of a live cluster can be stopped now without any group losing its quorum. */
+/** The logic of {@code ok-to-stop}: whether servers can be stopped now, and whether they have caught up afterwards. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.change.stop;

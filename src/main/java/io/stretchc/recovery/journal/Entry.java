@@ -11,13 +11,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a journal. It is on disk before anything that it announces is done, so that a run can be continued after an interruption at any point. No entry contains a secret.
+ * An entry in the journal of a plan. An entry that announces a call is on disk before the call is made, so that a run
+ * can resume after an interruption at any point. No entry contains a secret.
  */
 public sealed interface Entry {
     /** The time of the entry, by the clock of the machine that runs {@code apply}. */
     Instant at();
 
-    /** The step that it is about; null if it is about the plan. */
+    /** The step that the entry is about; null if it is about the plan as a whole. */
     default @Nullable StepId step() {
         return null;
     }
@@ -26,7 +27,7 @@ public sealed interface Entry {
      * The first entry.
      *
      * @param plan the id of the plan
-     * @param scenario the word of the scenario, such as {@code recover}
+     * @param scenario the name of the scenario, such as {@code recover}
      * @param subject the site or the servers that the plan is about; may be empty
      * @param steps the number of steps
      */
@@ -51,7 +52,7 @@ public sealed interface Entry {
             @JsonProperty("by") @Key(mayBeEmpty = true) String by)
             implements Entry {}
 
-    /** The plan was approved: by its id, by a person at a terminal, or, if no step is irreversible, by {@code --yes}. */
+    /** The plan was approved: by its id, at a terminal, or, if no step is irreversible, by {@code --yes}. */
     @JsonTypeName("approved")
     record Approved(
             @JsonProperty("at") Instant at,
@@ -62,7 +63,7 @@ public sealed interface Entry {
             @JsonProperty("by") @Key(mayBeEmpty = true) String by)
             implements Entry {}
 
-    /** A person attests that a site is gone. */
+    /** The operator confirms that a site is lost. */
     @JsonTypeName("attested")
     record Attested(
             @JsonProperty("at") Instant at,
@@ -77,7 +78,7 @@ public sealed interface Entry {
             @JsonProperty("at") Instant at,
             @JsonProperty("step") StepId step) implements Entry {}
 
-    /** A call is about to be made. */
+    /** A step is about to make its call. Retries of the same call are not recorded. */
     @JsonTypeName("call")
     record Call(
             @JsonProperty("at") Instant at,
@@ -85,7 +86,7 @@ public sealed interface Entry {
             @JsonProperty("detail") @Key(mayBeEmpty = true) String detail)
             implements Entry {}
 
-    /** The answer to a call. Nothing depends on it: what counts is what is observed afterwards. */
+    /** The result of a step's call. It is informational: only the observed postconditions complete a step. */
     @JsonTypeName("reply")
     record Reply(
             @JsonProperty("at") Instant at,
@@ -93,9 +94,7 @@ public sealed interface Entry {
             @JsonProperty("detail") @Key(mayBeEmpty = true) String detail)
             implements Entry {}
 
-    /**
-     * The cluster waits for the content of a backup, and the first piece is about to be sent: from here on, the stream may hold only a part of it.
-     */
+    /** The first chunk of a backup is about to be sent. From here on, the stream may hold a part of the backup. */
     @JsonTypeName("send")
     record Send(
             @JsonProperty("at") Instant at,
@@ -122,7 +121,7 @@ public sealed interface Entry {
             StreamId stream,
             @JsonProperty("consumer") String consumer) implements Entry {}
 
-    /** The result of a step was observed, so many milliseconds after the step began. */
+    /** A step is done; {@code millis} is how long it took. */
     @JsonTypeName("done")
     record Done(
             @JsonProperty("at") Instant at,
@@ -131,7 +130,7 @@ public sealed interface Entry {
             @JsonProperty("how") How how)
             implements Entry {}
 
-    /** A fact that may be of interest later. */
+    /** A message that was also printed for the operator. */
     @JsonTypeName("note")
     record Note(
             @JsonProperty("at") Instant at,
@@ -158,8 +157,8 @@ public sealed interface Entry {
      * All steps are done.
      *
      * @param millis the duration of this run
-     * @param addedMillis by how much, at most, this run would have been shorter if observing and waiting to observe took no time
-     * @param broken the invariants that did not hold at the end, as sentences
+     * @param addedMillis an upper bound for the part of that duration that polling added
+     * @param broken one sentence for each invariant that was still violated at the end
      */
     @JsonTypeName("finished")
     record Finished(
@@ -169,25 +168,25 @@ public sealed interface Entry {
             @JsonProperty("broken") @Key(mayBeEmpty = true) List<String> broken)
             implements Entry {}
 
-    /** The ways in which a step gets done. */
+    /** How a step was completed. */
     enum How {
-        /** By a call of this or an earlier run. */
+        /** A call of this or an earlier run brought about its result. */
         @JsonProperty("called")
         CALLED,
-        /** Its result held already. */
+        /** Its postconditions held without a call. */
         @JsonProperty("held")
         HELD,
-        /** It only waits or observes, and that succeeded. */
+        /** The step only waits or verifies, and it observed what it waited for. */
         @JsonProperty("seen")
         SEEN,
-        /** The operator declined it, as is permitted. */
+        /** The operator declined this optional step. */
         @JsonProperty("declined")
         DECLINED,
-        /** Its stream was deleted by somebody else, so that there is nothing to do. */
+        /** Somebody else deleted its stream, so there was nothing to do. */
         @JsonProperty("deleted")
         DELETED;
 
-        /** Returns whether the plan went on without the result of the step. */
+        /** Returns whether the plan continued without the result of the step. */
         public boolean isSkipped() {
             return this == DECLINED || this == DELETED;
         }

@@ -12,34 +12,33 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The progress of a plan, according to its journal. */
+/** The progress of a plan, accumulated from the entries of its journal. Not thread-safe. */
 public final class Progress {
     /** The last entry of each kind. */
     private final Map<Class<?>, Entry> last = new HashMap<>();
 
-    /** The kinds of the entries about each step. */
-    private final Map<StepId, Set<Class<?>>> steps = new HashMap<>();
+    private final Map<StepId, Set<Class<?>>> entryKindsByStep = new HashMap<>();
 
     private final Map<SiteName, Entry.Attested> attested = new HashMap<>();
     private final Set<StepId> skipped = new LinkedHashSet<>();
     private final List<Entry.ConsumerSaved> savedConsumers = new ArrayList<>();
     private int runs;
 
-    /** The progress of a journal without entries. */
+    /** Creates the progress of a plan that has not begun. */
     public Progress() {}
 
-    /** The progress of a journal. */
+    /** Replays the entries of a journal. */
     public static Progress of(List<Entry> entries) {
         var progress = new Progress();
         entries.forEach(progress::add);
         return progress;
     }
 
-    /** Adds an entry. */
+    /** Applies the next entry of the journal. */
     public void add(Entry entry) {
         last.put(entry.getClass(), entry);
         if (entry.step() != null) {
-            steps.computeIfAbsent(entry.step(), k -> new HashSet<>()).add(entry.getClass());
+            entryKindsByStep.computeIfAbsent(entry.step(), k -> new HashSet<>()).add(entry.getClass());
         }
         if (entry instanceof Entry.Done done && done.how().isSkipped()) {
             skipped.add(done.step());
@@ -51,8 +50,8 @@ public final class Progress {
             savedConsumers.removeIf(saved ->
                     saved.stream().equals(restored.stream()) && saved.consumer().equals(restored.consumer()));
         }
-        if (entry instanceof Entry.Attested of) {
-            attested.put(of.site(), of);
+        if (entry instanceof Entry.Attested attestation) {
+            attested.put(attestation.site(), attestation);
         }
         if (entry instanceof Entry.Run) {
             runs++;
@@ -60,32 +59,32 @@ public final class Progress {
         }
     }
 
-    private <E extends Entry> Optional<E> last(Class<E> kind) {
+    private <E extends Entry> Optional<E> lastOfKind(Class<E> kind) {
         return Optional.ofNullable(kind.cast(last.get(kind)));
     }
 
-    private boolean has(StepId step, Class<?> kind) {
-        return steps.getOrDefault(step, Set.of()).contains(kind);
+    private boolean hasEntry(StepId step, Class<?> kind) {
+        return entryKindsByStep.getOrDefault(step, Set.of()).contains(kind);
     }
 
     /** The first entry of the journal. */
     public Optional<Entry.Opened> opened() {
-        return last(Entry.Opened.class);
+        return lastOfKind(Entry.Opened.class);
     }
 
     /** The last approval. */
     public Optional<Entry.Approved> approved() {
-        return last(Entry.Approved.class);
+        return lastOfKind(Entry.Approved.class);
     }
 
-    /** The end of the plan, if it came to its end. */
+    /** The entry with which the last run finished the plan; empty if it did not. */
     public Optional<Entry.Finished> finished() {
-        return last(Entry.Finished.class);
+        return lastOfKind(Entry.Finished.class);
     }
 
-    /** The reason why the last run stopped; empty while it goes on, or when it was killed. */
+    /** Why the last run stopped; empty if it is still running, has finished or was killed. */
     public Optional<Stopped> stopped() {
-        return last(Stopped.class);
+        return lastOfKind(Stopped.class);
     }
 
     /** The consumers whose repair was begun and not finished. */
@@ -98,7 +97,7 @@ public final class Progress {
         return runs;
     }
 
-    /** The attestation that a site is gone, if there is one. */
+    /** The operator's confirmation that a site is lost, if there is one. */
     public Optional<Entry.Attested> attested(SiteName site) {
         return Optional.ofNullable(attested.get(site));
     }
@@ -110,17 +109,17 @@ public final class Progress {
 
     /** Returns whether nothing is left to do for the step: it was applied or skipped. */
     public boolean done(StepId step) {
-        return has(step, Entry.Done.class);
+        return hasEntry(step, Entry.Done.class);
     }
 
     /** Returns whether a call of the step was made or announced. */
     public boolean called(StepId step) {
-        return has(step, Entry.Call.class);
+        return hasEntry(step, Entry.Call.class);
     }
 
     /** Returns whether content of the step's backup was sent, or its sending announced. */
     public boolean sending(StepId step) {
-        return has(step, Entry.Send.class);
+        return hasEntry(step, Entry.Send.class);
     }
 
     /** Returns whether any call was made or announced; before that, nothing can have changed. */
@@ -128,12 +127,13 @@ public final class Progress {
         return last.containsKey(Entry.Call.class);
     }
 
-    /** The state of the step. */
     public StepState state(StepId step) {
         if (done(step)) {
             return skipped.contains(step) ? StepState.SKIPPED : StepState.DONE;
         }
-        boolean stopped = stopped().map(Stopped::step).filter(step::equals).isPresent();
-        return stopped ? StepState.STOPPED : has(step, Entry.Begin.class) ? StepState.RUNNING : StepState.TO_DO;
+        if (stopped().map(Stopped::step).filter(step::equals).isPresent()) {
+            return StepState.STOPPED;
+        }
+        return hasEntry(step, Entry.Begin.class) ? StepState.RUNNING : StepState.TO_DO;
     }
 }

@@ -2,7 +2,7 @@ package io.stretchc.recovery.journal;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** The state of a step in a run of {@code apply}, according to its journal. A step that the journal does not mention is still to do. */
+/** The state of a step according to the journal, as {@code stretchc show --journal} displays it. */
 public enum StepState {
     /** Not begun. */
     @JsonProperty("to_do")

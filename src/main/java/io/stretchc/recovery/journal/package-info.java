@@ -1,3 +1,3 @@
-/** The journal of a plan: the entries that runs write, and the progress that they amount to. */
+/** The journal of a plan: the entries that runs of {@code apply} write, and the progress from which a run resumes. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.recovery.journal;

@@ -7,28 +7,27 @@ import io.stretchc.language.diag.StretchcException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason why a plan cannot go on. The message is one or more sentences, and says what to do. Texts have places for values, as
- * for {@link Messages#text}.
+ * Ends a run of {@code apply}. The message states the cause and the remedy; the factory methods format it with {@link
+ * Messages#text}.
  */
 public final class ApplyFailure extends StretchcException {
-    /** Creates a failure. */
     public ApplyFailure(Kind kind, String message) {
         super(kind, message);
     }
 
-    /** As things are, the plan must not go on. */
+    /** The plan must not continue in the present state of the cluster. */
     @FormatMethod
     public static ApplyFailure refused(@FormatString String text, @Nullable Object... values) {
         return new ApplyFailure(Kind.REFUSED, Messages.text(text, values));
     }
 
-    /** The plan stopped part-way; another run continues it. */
+    /** The plan stopped part-way, and another run can resume it. */
     @FormatMethod
     public static ApplyFailure stopped(@FormatString String text, @Nullable Object... values) {
         return new ApplyFailure(Kind.STOPPED, Messages.text(text, values));
     }
 
-    /** A file is not what it should be. */
+    /** An input file is invalid. */
     @FormatMethod
     public static ApplyFailure invalid(@FormatString String text, @Nullable Object... values) {
         return new ApplyFailure(Kind.INVALID, Messages.text(text, values));

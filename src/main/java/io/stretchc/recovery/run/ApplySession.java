@@ -4,6 +4,7 @@ import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -37,39 +38,40 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The state that the steps of one run share. */
+/** The state that the steps of one run share. Only the engine's thread uses it, unless a method says otherwise. */
 final class ApplySession {
     final Engine.Setup setup;
     final Progress progress;
     private final Executor threads;
-    /** What does not hold at the end, as sentences. */
-    final List<String> broken = new ArrayList<>();
+    /** One sentence for each invariant that is still violated at the end of the plan. */
+    final List<String> brokenInvariants = new ArrayList<>();
 
     final UnplannedLosses unplannedLosses;
-    final DeletedStreams deleted;
+    final DeletedStreams deletedStreams;
     final ConsumerRepairs consumerRepairs;
     /** For each stream, the servers to which the plan moves its leader in the end. */
-    private final Map<StreamId, List<ServerName>> homes = new HashMap<>();
+    private final Map<StreamId, List<ServerName>> preferredLeaders = new HashMap<>();
 
-    /** When the last look at the cluster began. */
-    long lookedAt;
+    /** When the latest observation of the cluster began. */
+    long lastObservationStartNanos;
 
-    /** What is to be said of steps that were done before an earlier one, by their numbers. */
-    private final SortedMap<Integer, String> early = new TreeMap<>();
+    /** The progress lines of steps that finished before an earlier step did, by step number. */
+    private final SortedMap<Integer, String> bufferedReports = new TreeMap<>();
 
-    private int inOrder;
+    /** The number of steps at the beginning of the plan that are all done. */
+    private int doneInOrderCount;
 
     ApplySession(Engine.Setup setup, Progress progress, Executor threads) {
         this.setup = setup;
         this.progress = progress;
         this.threads = threads;
         this.unplannedLosses = new UnplannedLosses(setup.plan(), setup.cluster());
-        this.deleted = new DeletedStreams(setup.plan(), setup.cluster(), setup.pace());
+        this.deletedStreams = new DeletedStreams(setup.plan(), setup.cluster(), setup.pace());
         this.consumerRepairs = new ConsumerRepairs(setup.cluster(), setup.recorder(), setup.pace(), progress);
         for (Step step : plan().steps()) {
             StreamId stream = step.action().stream();
             if (stream != null && step.action().is(MOVES_LEADER)) {
-                homes.put(stream, step.action().preferred());
+                preferredLeaders.put(stream, step.action().preferred());
             }
         }
     }
@@ -78,24 +80,25 @@ final class ApplySession {
         return setup.plan();
     }
 
-    Clock pace() {
+    Clock clock() {
         return setup.pace();
     }
 
-    ProgressListener voice() {
+    ProgressListener listener() {
         return setup.voice();
     }
 
     /**
-     * The conditions of a census after the work of earlier runs: a server that the plan started, such as a stand-in, is no longer expected to be away, and one that it stopped is no longer expected to answer. The steps themselves check everything else.
+     * Adjusts the conditions of the preflight check to the work of earlier runs. A server that the plan has started,
+     * such as a stand-in, need no longer be down, and one that it has stopped or is restarting need not be reachable.
      */
-    List<Condition> allowing(List<Condition> census) {
+    List<Condition> adjustPreflight(List<Condition> preflight) {
         if (!progress.anyCalled()) {
-            return census;
+            return preflight;
         }
         var silent = new TreeSet<ServerName>();
         var answering = new TreeSet<ServerName>();
-        for (Condition c : census) {
+        for (Condition c : preflight) {
             silent.addAll(c.silent());
             answering.addAll(c.answering());
         }
@@ -113,13 +116,12 @@ final class ApplySession {
     }
 
     /**
-     * Those of them that are gone for good: they do not answer, and the meta leader no longer lists them, though no step of
-     * this plan removed them.
+     * Returns the required servers that are unreachable and no longer in the meta group, although no step removes them.
      */
-    List<ServerName> removedByOthers(ClusterSnapshot seen) {
+    List<ServerName> findServersRemovedByOthers(ClusterSnapshot seen) {
         return seen.meta().now().leader() == null
                 ? List.of()
-                : countedOn().stream()
+                : requiredServers().stream()
                         .filter(s -> seen.server(s).isEmpty() && !Peer.of(s).listed(seen))
                         .filter(s -> plan().steps().stream()
                                 .map(Step::action)
@@ -127,77 +129,78 @@ final class ApplySession {
                         .toList();
     }
 
-    /** The servers that the census of the plan requires to answer. */
-    List<ServerName> countedOn() {
+    /** Returns the servers that the preflight check requires to be reachable. */
+    List<ServerName> requiredServers() {
         return plan().steps().stream()
                 .filter(s -> s.action().is(COUNTS_SERVERS))
-                .flatMap(s -> allowing(s.after()).stream())
+                .flatMap(s -> adjustPreflight(s.after()).stream())
                 .flatMap(c -> c.answering().stream())
                 .distinct()
                 .toList();
     }
 
-    JetStreamRequests calls(ClusterSnapshot seen, Cluster.Sending sending) {
+    ActionCalls actionCalls(ClusterSnapshot seen, Cluster.Sending sending) {
         List<StreamSpec> declared = setup.topology().source().streams();
-        return new JetStreamRequests(
+        return new ActionCalls(
                 setup.cluster(),
                 setup.driver(),
                 setup.plan().version(),
                 declared,
-                homes,
-                givenUp(),
+                preferredLeaders,
+                permanentlyLostServers(),
                 seen,
                 sending,
                 consumerRepairs);
     }
 
-    /** The servers that are gone for good. */
-    private Set<ServerName> givenUp() {
+    Set<ServerName> permanentlyLostServers() {
         Scenario scenario = plan().scenario();
-        return scenario.givesUp()
-                ? setup.topology()
-                        .backbone()
-                        .all()
-                        .filter(m -> scenario.servers().contains(m.name())
-                                || (m.role() == Role.SERVER && Objects.equals(m.site(), scenario.site())))
-                        .map(ServerModel::name)
-                        .collect(Collectors.toSet())
-                : Set.of();
+        if (!scenario.givesUp()) {
+            return Set.of();
+        }
+        return setup.topology()
+                .backbone()
+                .all()
+                .filter(server -> scenario.servers().contains(server.name())
+                        || (server.role() == Role.SERVER && Objects.equals(server.site(), scenario.site())))
+                .map(ServerModel::name)
+                .collect(Collectors.toSet());
     }
 
-    /** Writes an entry to the journal, and only then takes it into account. */
+    /** Writes an entry to the journal, and only then adds it to the progress. */
     void write(Entry entry) throws RecorderFault {
         setup.recorder().write(entry);
         progress.add(entry);
     }
 
-    /** Writes an entry to the journal from any thread; only later runs take it into account. */
-    void announce(Entry entry) throws RecorderFault {
+    /** Writes an entry from any thread. It is not added to the progress, so only later runs see it. */
+    void writeFromCallThread(Entry entry) throws RecorderFault {
         setup.recorder().write(entry);
     }
 
     /**
-     * Makes a call, unless the process was suspended since then: what the call is based on may be outdated.
+     * Makes a call on another thread, unless the process was suspended since the decision, which may be outdated by
+     * now.
      *
-     * @param decided when the call was decided on
+     * @param decided the value of {@link Clock#nanos} when the engine decided on the call
      */
-    CompletableFuture<Call.Reply> make(Call call, long decided) {
+    CompletableFuture<Call.Reply> submit(Call call, long decided) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        if (pace().nanos() - decided > Engine.SUSPENDED.toNanos()) {
+                        if (clock().nanos() - decided > Engine.SUSPENDED.toNanos()) {
                             return Call.Reply.passing("This run was suspended before the call was made.");
                         }
                         return call.making().make();
-                    } catch (io.stretchc.cluster.observe.QueryFault e) {
+                    } catch (QueryFault e) {
                         throw new CompletionException(e);
                     }
                 },
                 threads);
     }
 
-    /** Says that a step is done, once all steps before it are. */
-    void told(Step step, long millis, Entry.How how) {
+    /** Prints that a step is done. Steps are reported in plan order, so the line may wait for earlier steps. */
+    void reportDone(Step step, long millis, Entry.How how) {
         int n = plan().steps().indexOf(step) + 1;
         String what = switch (how) {
             case CALLED -> "done";
@@ -208,34 +211,34 @@ final class ApplySession {
         };
         String line = "[" + n + "/" + plan().steps().size() + "] " + step.id() + ": " + what + ", "
                 + String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
-        early.put(n, line);
-        while (inOrder < plan().steps().size()
-                && progress.done(plan().steps().get(inOrder).id())) {
-            inOrder++;
+        bufferedReports.put(n, line);
+        while (doneInOrderCount < plan().steps().size()
+                && progress.done(plan().steps().get(doneInOrderCount).id())) {
+            doneInOrderCount++;
         }
-        tell(early.headMap(inOrder + 1));
+        printAndClear(bufferedReports.headMap(doneInOrderCount + 1));
     }
 
-    /** Says at the end of a run what was done although an earlier step was not. */
-    void tellAll() {
-        tell(early);
+    /** Prints the lines that are still waiting for earlier steps, at the end of a run. */
+    void flushReports() {
+        printAndClear(bufferedReports);
     }
 
-    private void tell(SortedMap<Integer, String> lines) {
-        lines.values().forEach(voice()::say);
+    private void printAndClear(SortedMap<Integer, String> lines) {
+        lines.values().forEach(listener()::say);
         lines.clear();
     }
 
-    /** Writes to the journal what was done besides a step, or seen, and says it. */
+    /** Writes a note about a step to the journal, and prints it. */
     void note(Step step, String text) throws RecorderFault {
-        write(new Entry.Note(pace().now(), step.id(), text));
-        voice().say("  " + text);
+        write(new Entry.Note(clock().now(), step.id(), text));
+        listener().say("  " + text);
     }
 
     /** Replies of drivers go to the operator, replies of servers to the journal. */
     void answered(Step step, String text) {
         if (step.action().is(NEEDS_DRIVER)) {
-            text.lines().forEach(line -> voice().say("  " + line));
+            text.lines().forEach(line -> listener().say("  " + line));
         }
     }
 }

@@ -4,44 +4,48 @@ import io.stretchc.cluster.observe.QueryFault;
 import java.time.Duration;
 
 /**
- * One attempt at the action of a step.
+ * A request to the cluster or the driver that carries out a step or a repair. Creating a call has no effect; {@link
+ * #making} makes it, and may be invoked again.
  *
- * @param detail a description for the journal
- * @param again how long to wait before the next attempt when an answer had no effect
+ * @param detail the description for the journal
+ * @param again how long to wait for the effect of a successful call before it is repeated
  */
 public record Call(String detail, Duration again, Making making) {
-    /** Makes the call. */
+    /** Makes the call, on another thread than the engine's. */
     public interface Making {
         Reply make() throws QueryFault;
     }
 
     /**
-     * The answer to a call. It is never trusted: what must hold after the step is observed.
+     * The result of a call. It never completes a step that has postconditions: those are observed.
      *
-     * @param passing whether another attempt may succeed
+     * @param good whether the call succeeded, or may have
+     * @param passing whether a failure is transient, so that a retry may succeed
      * @param refusal whether the call was not made because the plan is stale, which ends the run as refused
      */
     public record Reply(boolean good, boolean passing, String text, boolean refusal) {
-        /** A reply that is no refusal. */
+        /** Creates a reply that is not a refusal. */
         public Reply(boolean good, boolean passing, String text) {
-            this(good, passing, text, false);
+            this(good, passing, text, /* refusal= */ false);
         }
 
         static Reply refused(String text) {
-            return new Reply(false, false, text, true);
+            return new Reply(/* good= */ false, /* passing= */ false, text, /* refusal= */ true);
         }
 
-        /** Also for a request that may have been carried out: its result is looked for, as after a success. */
+        /** The call succeeded, or may have. Either way the engine waits for its effect. */
         public static Reply good(String text) {
-            return new Reply(true, true, text);
+            return new Reply(/* good= */ true, /* passing= */ true, text);
         }
 
+        /** The call failed, and a retry may succeed. */
         public static Reply passing(String text) {
-            return new Reply(false, true, text);
+            return new Reply(/* good= */ false, /* passing= */ true, text);
         }
 
+        /** The call failed, and a retry is not expected to succeed. */
         public static Reply fatal(String text) {
-            return new Reply(false, false, text);
+            return new Reply(/* good= */ false, /* passing= */ false, text);
         }
     }
 }

@@ -3,19 +3,19 @@ package io.stretchc.recovery.run;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The time, and how it passes. */
+/** The engine's source of time. Tests replace it with simulated time. */
 public interface Clock {
-    /** The present time, for the journal. */
+    /** Returns the wall-clock time, for the journal. */
     Instant now();
 
-    /** Nanoseconds since an arbitrary moment, to measure durations. */
+    /** Returns monotonic nanoseconds since an arbitrary origin, for measuring durations. */
     long nanos();
 
-    /** What {@link #nanos} was when the program began to run, as far as that is known. */
+    /** Returns the value of {@link #nanos} when the program started, as far as that is known. */
     default long begun() {
         return nanos();
     }
 
-    /** Waits. */
+    /** Sleeps for the duration. */
     void pause(Duration duration) throws InterruptedException;
 }

@@ -10,50 +10,52 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
 
-/** The live cluster. Several threads may use it at the same time. */
+/** The engine's access to the live cluster. Implementations must be thread-safe. */
 public interface Cluster {
-    /** Observes the cluster, as fast as the servers answer. The snapshot leaves out servers that did not answer for most of a second. */
+    /** Takes a snapshot. A server that does not respond within about a second is left out of it. */
     ClusterSnapshot look() throws QueryFault;
 
-    /** The connection to the system account. */
+    /** Returns the connection to the system account. */
     ClusterQuery system() throws QueryFault;
 
     /**
-     * Restores a missing stream completely from its backup, whose content was checked when the plan began.
+     * Restores a missing stream from its backup, which was verified before the first step.
      *
-     * @param sending is called when the cluster waits for the content, before any of it is sent
+     * @param sending is notified when the cluster is ready for the content, before any of it is sent
      */
     default Call.Reply restore(RestoreStream action, Sending sending) throws QueryFault {
         throw new UnsupportedOperationException(action.stream().toString());
     }
 
-    /** The call that creates the consumers which the archive of a restored stream lacks; empty if it lacks none. */
+    /**
+     * Returns the call that creates the consumers missing from a restored stream's archive; empty if none is missing.
+     */
     default Optional<Call> restoreConsumers(StreamId stream) {
         return Optional.empty();
     }
 
-    /** Announces that content is about to be sent. */
+    /** Is notified before the content of a backup is sent, so that the journal can record it. */
     interface Sending {
         void begins() throws RecorderFault;
     }
 
-    /** Lists the streams of which no answering server has a copy, as the meta leader reports them. */
+    /** Asks the meta leader for the streams that have no replica on any reachable server. */
     default Unheld unheld() throws QueryFault {
         return new Unheld(List.of(), List.of());
     }
 
     /**
-     * The streams without a copy on any answering server.
+     * The streams that have no replica on any reachable server.
      *
-     * @param unseen the accounts whose streams could not be listed, with the reasons, as sentences
+     * @param unseen one sentence for each account whose streams could not be listed, with the reason
      */
     record Unheld(List<StreamState> streams, List<String> unseen) {}
 
-    /** Describes another run of {@code apply} that works on the cluster; empty when there is none. */
+    /** Describes another run of {@code apply} that holds the cluster lock; empty if there is none. */
     default Optional<String> otherRun() throws QueryFault {
         return Optional.empty();
     }
 
-    /** The connection to an account; empty when there is no login to it. */
+    /** Returns the connection to an account; empty if there are no credentials for it. */
     Optional<ClusterQuery> account(String name) throws QueryFault;
 }

@@ -3,26 +3,26 @@ package io.stretchc.recovery.run;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Since when something has been so at every look. */
+/** Measures, for each key, how long a condition has been true in consecutive snapshots. */
 final class ConditionTimer {
     private final Clock clock;
-    private final Map<Object, Long> since = new HashMap<>();
+    private final Map<Object, Long> startNanos = new HashMap<>();
 
     ConditionTimer(Clock clock) {
         this.clock = clock;
     }
 
-    /** Returns whether something has been so for longer than this time. */
-    boolean lasts(Object what, boolean so, long nanos) {
-        if (!so) {
-            since.remove(what);
+    /** Records the condition's current value, and returns whether it has been true for longer than the duration. */
+    boolean hasLasted(Object key, boolean isTrue, long nanos) {
+        if (!isTrue) {
+            reset(key);
+            return false;
         }
         long now = clock.nanos();
-        return so && now - since.computeIfAbsent(what, k -> now) > nanos;
+        return now - startNanos.computeIfAbsent(key, unused -> now) > nanos;
     }
 
-    /** Begins anew. */
-    void forget(Object what) {
-        since.remove(what);
+    void reset(Object key) {
+        startNanos.remove(key);
     }
 }

@@ -6,23 +6,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The consent of the operator.
+ * What the operator agreed to before the run.
  *
- * @param how the plan was approved: {@code id}, {@code yes} or {@code terminal}
- * @param by the user who runs {@code apply}, as the machine knows them
- * @param attested the sites that are gone, and how that is known
- * @param copies what was agreed about copies of the survivors' stores
+ * @param how how the plan was approved: {@code id}, {@code yes} or {@code terminal}
+ * @param by the operating system user who runs {@code apply}
+ * @param attested the sites that the operator declared lost, each with the reason given
+ * @param copies who copies the stores of the surviving servers
  */
 public record Consent(String how, String by, SortedMap<SiteName, String> attested, Copies copies) {
     public Consent {
         attested = Collections.unmodifiableSortedMap(new TreeMap<>(attested));
     }
 
-    /** The decisions about the stores of survivors before the quorum is forced. */
+    /** Who copies the stores of the surviving servers before the quorum is forced. */
     public enum Copies {
         /** The driver copies them; if it cannot, the operator has. */
         MADE,
-        /** The operator goes on without copies. */
+        /** Nobody: the operator continues without copies. */
         DECLINED,
         /** The operator has copied them, whether or not the driver could. */
         MADE_BY_OPERATOR

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonText;
@@ -20,18 +21,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repairs of durable consumers that take two requests: one scales the consumer down or deletes it, and one gives it its
- * configuration again. The configuration is in the journal before the first, and the repair stays pending, in this run and in
- * later ones, until the second has succeeded. Calls run on other threads than the engine.
+ * Creates the calls of the consumer repairs, which take two requests: the first scales a durable consumer down or
+ * deletes it, and the second gives it its configuration again.
+ *
+ * <p>The configuration is in the journal before the first request. The repair stays pending, in this run and in later
+ * ones, until the second request has succeeded. The calls run on other threads than the engine.
  */
 final class ConsumerRepairs {
-    private static final String REPLICAS = "num_replicas";
-    private static final Duration RETRY = Duration.ofSeconds(5);
 
-    /** A deletion may get no answer when no replica is left. */
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+
+    /** A deletion may get no response when no replica is left. */
     private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(1);
 
-    private final JetStreamAnswers answers;
+    private final JetStreamApi api;
     private final Recorder journal;
     private final Clock clock;
     private final List<SavedConsumer> pending = new CopyOnWriteArrayList<>();
@@ -40,37 +43,39 @@ final class ConsumerRepairs {
     private record SavedConsumer(StreamId stream, String name, String config) {}
 
     ConsumerRepairs(Cluster cluster, Recorder journal, Clock clock, Progress progress) {
-        this.answers = new JetStreamAnswers(cluster);
+        this.api = new JetStreamApi(cluster);
         this.journal = journal;
         this.clock = clock;
         progress.unrestoredConsumers()
                 .forEach(entry -> pending.add(new SavedConsumer(entry.stream(), entry.consumer(), entry.config())));
     }
 
-    /** The first request of a repair; returns the error of its answer. */
+    /** The first request of a repair. */
     private interface FirstRequest {
-        Optional<String> send(SavedConsumer consumer) throws QueryFault;
+        Reply send(SavedConsumer consumer) throws QueryFault;
     }
 
     /** Scales consumers to one replica and back, which gives them new Raft groups and keeps their positions. */
     Call rescale(StreamId stream, List<ConsumerState> consumers) {
         return new Call(
-                "scale " + names(consumers) + " to one replica, and back",
-                RETRY,
+                "scale " + formatNames(consumers) + " to one replica, and back",
+                RETRY_INTERVAL,
                 () -> repair(
                         stream,
                         consumers,
-                        saved -> create(saved, parse(saved.config()).put(REPLICAS, 1)),
+                        saved -> create(
+                                saved,
+                                ParsedConsumerConfig.parse(saved.config()).withReplicas(1)),
                         "success"));
     }
 
     /** Deletes consumers and creates them again. They lose their positions. */
     Call recreate(StreamId stream, List<ConsumerState> consumers) {
-        String result = "the consumer " + names(consumers)
+        String result = "the consumer " + formatNames(consumers)
                 + " is recreated and loses its position: its only replica was on a permanently lost server";
         return new Call(
-                "recreate the consumer " + names(consumers) + " of " + stream.name(),
-                RETRY,
+                "recreate the consumer " + formatNames(consumers) + " of " + stream.name(),
+                RETRY_INTERVAL,
                 () -> repair(stream, consumers, this::delete, result));
     }
 
@@ -79,42 +84,46 @@ final class ConsumerRepairs {
         return pending.stream().anyMatch(saved -> saved.stream().equals(stream));
     }
 
-    /** The call that finishes an interrupted repair of a consumer of this stream; empty if there is none. */
+    /** Creates the call that finishes a pending repair of a consumer of this stream; empty if there is none. */
     Optional<Call> finish(StreamId stream, ClusterSnapshot seen) {
         return pending.stream()
                 .filter(saved -> saved.stream().equals(stream))
                 .findFirst()
                 .map(saved -> new Call(
                         "restore the configuration of the consumer " + Messages.of(saved.name()),
-                        RETRY,
+                        RETRY_INTERVAL,
                         () -> finish(saved, seen)));
     }
 
-    /** A consumer that still exists only needs its number of replicas, and has all its other values unredacted. */
-    private Reply finish(SavedConsumer saved, ClusterSnapshot seen) throws QueryFault {
-        ObjectNode original = parse(saved.config());
-        Optional<ConsumerState> existing = saved.stream().in(seen).stream()
+    /** A consumer that still exists needs only its replica count: the server has its other values, unredacted. */
+    private Reply finish(SavedConsumer saved, ClusterSnapshot snapshot) throws QueryFault {
+        ParsedConsumerConfig original = ParsedConsumerConfig.parse(saved.config());
+        Optional<ConsumerState> existing = findExisting(saved, snapshot);
+        if (existing.isPresent()) {
+            return restore(saved, existing.get().parsedConfig().withReplicas(original.replicas()));
+        }
+        ObjectNode fields = original.toTree();
+        List<String> redacted = JsonRedaction.removePlaceholders(fields);
+        Reply reply = restore(saved, ParsedConsumerConfig.from(fields));
+        if (!reply.good() || redacted.isEmpty()) {
+            return reply;
+        }
+        return Reply.good("the consumer " + Messages.of(saved.name()) + " was created without " + Messages.all(redacted)
+                + ": the journal has no values that look like secrets");
+    }
+
+    private static Optional<ConsumerState> findExisting(SavedConsumer saved, ClusterSnapshot snapshot) {
+        return saved.stream().in(snapshot).stream()
                 .flatMap(stream -> stream.consumers().stream())
                 .filter(consumer -> consumer.name().equals(saved.name()) && consumer.durable())
                 .findFirst();
-        if (existing.isPresent()) {
-            return restore(
-                    saved,
-                    parse(existing.get().json())
-                            .put(REPLICAS, original.path(REPLICAS).asInt()));
-        }
-        List<String> redacted = JsonRedaction.removePlaceholders(original);
-        Reply reply = restore(saved, original);
-        return reply.good() && !redacted.isEmpty()
-                ? Reply.good("the consumer " + Messages.of(saved.name()) + " was created without "
-                        + Messages.all(redacted) + ": the journal has no values that look like secrets")
-                : reply;
     }
 
     private Reply repair(StreamId stream, List<ConsumerState> consumers, FirstRequest first, String result)
             throws QueryFault {
         for (ConsumerState consumer : consumers) {
-            String config = JsonText.line(parse(consumer.json()).put(REPLICAS, consumer.replicas()));
+            String config =
+                    consumer.parsedConfig().withReplicas(consumer.replicas()).toJson();
             var saved = new SavedConsumer(stream, consumer.name(), config);
             try {
                 journal.write(new Entry.ConsumerSaved(clock.now(), stream, saved.name(), JsonRedaction.redact(config)));
@@ -122,8 +131,8 @@ final class ConsumerRepairs {
                 return Reply.fatal(String.valueOf(e.getMessage()));
             }
             pending.add(saved);
-            Optional<String> fault = first.send(saved);
-            Reply reply = fault.isPresent() ? JetStreamAnswers.reply(fault) : restore(saved, parse(config));
+            Reply firstReply = first.send(saved);
+            Reply reply = firstReply.good() ? restore(saved, ParsedConsumerConfig.parse(config)) : firstReply;
             if (!reply.good()) {
                 return reply;
             }
@@ -131,9 +140,9 @@ final class ConsumerRepairs {
         return Reply.good(result);
     }
 
-    private Reply restore(SavedConsumer saved, ObjectNode config) throws QueryFault {
-        Optional<String> fault = create(saved, config);
-        if (fault.isEmpty()) {
+    private Reply restore(SavedConsumer saved, ParsedConsumerConfig config) throws QueryFault {
+        Reply reply = create(saved, config);
+        if (reply.good()) {
             try {
                 journal.write(new Entry.ConsumerRestored(clock.now(), saved.stream(), saved.name()));
             } catch (RecorderFault e) {
@@ -141,32 +150,29 @@ final class ConsumerRepairs {
             }
             pending.remove(saved);
         }
-        return JetStreamAnswers.reply(fault);
+        return reply;
     }
 
-    /** Ignores the answer: the creation that follows shows whether the consumer is gone. */
-    private Optional<String> delete(SavedConsumer saved) throws QueryFault {
-        answers.fault(saved.stream().account(), subject("DELETE", saved), "", DELETION_TIMEOUT);
-        return Optional.empty();
+    /** Ignores the response: the creation that follows shows whether the consumer is gone. */
+    private Reply delete(SavedConsumer saved) throws QueryFault {
+        api.request(saved.stream().account(), subject("DELETE", saved), "", DELETION_TIMEOUT);
+        return Reply.good("deleted");
     }
 
-    private Optional<String> create(SavedConsumer saved, ObjectNode config) throws QueryFault {
+    private Reply create(SavedConsumer saved, ParsedConsumerConfig config) throws QueryFault {
         ObjectNode request = JsonNodeFactory.instance
                 .objectNode()
                 .put("stream_name", saved.stream().name());
-        request.set("config", config);
-        return answers.fault(saved.stream().account(), subject("DURABLE.CREATE", saved), JsonText.line(request));
+        request.set("config", config.toTree());
+        return api.request(saved.stream().account(), subject("DURABLE.CREATE", saved), JsonText.line(request))
+                .toReply();
     }
 
     private static String subject(String operation, SavedConsumer saved) {
         return "$JS.API.CONSUMER." + operation + "." + saved.stream().name() + "." + saved.name();
     }
 
-    private static ObjectNode parse(String config) {
-        return JsonText.tree(config) instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode();
-    }
-
-    private static String names(List<ConsumerState> consumers) {
+    private static String formatNames(List<ConsumerState> consumers) {
         return Messages.all(consumers.stream().map(ConsumerState::name).toList());
     }
 }

@@ -3,7 +3,7 @@ package io.stretchc.recovery.run;
 import static io.stretchc.recovery.steps.Trait.CREATES;
 
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.JetStreamError;
+import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.plan.Plan;
@@ -16,80 +16,82 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The streams of a plan that somebody else deleted while it was carried out. What the plan requires of them is no longer
- * waited for.
+ * Detects streams of the plan that somebody else deletes during the run, so that no step waits for them.
  *
- * <p>A stream counts as deleted when no server shows a copy of it and the meta leader has answered twice that there is no
- * such stream (404/10059). For a stream whose copies are all away, there is no answer (2.10.27, 2.12.15, 2.15.1).
+ * <p>A stream counts as deleted when no server has a replica of it and the meta leader has twice reported that it does
+ * not exist. A stream whose replicas are all unreachable gets no response instead (2.10.27, 2.12.15, 2.15.1).
  */
 final class DeletedStreams {
-    private static final Duration ANSWER = Duration.ofSeconds(1);
-    private static final Duration BETWEEN = Duration.ofSeconds(2);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(2);
 
     private final Plan plan;
     private final Cluster cluster;
-    private final Clock pace;
+    private final Clock clock;
     private final TreeSet<StreamId> deleted = new TreeSet<>();
-    private final TreeMap<StreamId, Long> asked = new TreeMap<>();
-    private final TreeSet<StreamId> missing = new TreeSet<>();
+    private final TreeMap<StreamId, Long> lastRequestNanos = new TreeMap<>();
+    private final TreeSet<StreamId> notFoundOnce = new TreeSet<>();
 
-    DeletedStreams(Plan plan, Cluster cluster, Clock pace) {
+    DeletedStreams(Plan plan, Cluster cluster, Clock clock) {
         this.plan = plan;
         this.cluster = cluster;
-        this.pace = pace;
+        this.clock = clock;
     }
 
     boolean contains(StreamId stream) {
         return deleted.contains(stream);
     }
 
-    /** The conditions without those on deleted streams. */
-    List<Condition> without(List<Condition> conditions) {
+    /** Returns the conditions that are not about a deleted stream. */
+    List<Condition> excludeFrom(List<Condition> conditions) {
         return deleted.isEmpty()
                 ? conditions
                 : conditions.stream()
-                        .filter(c -> c.stream() == null || !deleted.contains(c.stream()))
+                        .filter(condition -> condition.stream() == null || !deleted.contains(condition.stream()))
                         .toList();
     }
 
-    /** Asks about the streams of conditions that do not hold. */
-    void ask(List<Condition> unmet, ClusterSnapshot seen) {
-        if (seen.meta().now().leader() == null) {
+    /** Asks the meta leader about the streams of unmet conditions that are missing from the snapshot. */
+    void detect(List<Condition> unmet, ClusterSnapshot snapshot) {
+        if (snapshot.meta().now().leader() == null) {
             return;
         }
         for (Condition condition : unmet) {
             StreamId stream = condition.stream();
-            if (stream != null && stream.in(seen).isEmpty() && !contains(stream) && due(stream) && !created(stream)) {
-                asked.put(stream, pace.nanos());
-                if (!unknown(stream)) {
-                    missing.remove(stream);
-                } else if (!missing.add(stream)) {
+            if (stream != null
+                    && stream.in(snapshot).isEmpty()
+                    && !contains(stream)
+                    && isRequestDue(stream)
+                    && !isCreatedByPlan(stream)) {
+                lastRequestNanos.put(stream, clock.nanos());
+                if (!isReportedNotFound(stream)) {
+                    notFoundOnce.remove(stream);
+                } else if (!notFoundOnce.add(stream)) {
                     deleted.add(stream);
                 }
             }
         }
     }
 
-    private boolean due(StreamId stream) {
-        Long last = asked.get(stream);
-        return last == null || pace.nanos() - last >= BETWEEN.toNanos();
+    private boolean isRequestDue(StreamId stream) {
+        Long lastNanos = lastRequestNanos.get(stream);
+        return lastNanos == null || clock.nanos() - lastNanos >= REQUEST_INTERVAL.toNanos();
     }
 
-    private boolean created(StreamId stream) {
-        return plan.steps().stream().anyMatch(s -> s.action().is(CREATES) && stream.equals(s.action().stream()));
+    private boolean isCreatedByPlan(StreamId stream) {
+        return plan.steps().stream()
+                .anyMatch(step -> step.action().is(CREATES) && stream.equals(step.action().stream()));
     }
 
-    private boolean unknown(StreamId stream) {
+    private boolean isReportedNotFound(StreamId stream) {
         try {
             Optional<ClusterQuery> account = cluster.account(stream.account());
             return account.isPresent()
-                    && account.get().ask("$JS.API.STREAM.INFO." + stream.name(), "", ANSWER)
-                            instanceof ClusterQuery.Reply.Answer answer
-                    && JetStreamError.in(answer.text())
-                            .filter(f -> f.startsWith("404/10059"))
-                            .isPresent();
+                    && account.get()
+                            .ask("$JS.API.STREAM.INFO." + stream.name(), "", REQUEST_TIMEOUT)
+                            .hasError(ErrorCode.STREAM_NOT_FOUND);
         } catch (QueryFault e) {
-            return false; // it is asked again
+            return false; // the next snapshot triggers another request
         }
     }
 }

@@ -12,57 +12,62 @@ import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.util.Optional;
 
-/** Starts, stops and reloads servers, and copies their stores. */
+/**
+ * Controls the nats-server processes: starts, stops and reloads servers, and copies their stores. An interrupted run
+ * repeats its last operation, so each must tolerate having been done already, in full or in part.
+ */
 public interface Driver {
-    /** Starts a server, with an empty store if the action says so. A server that runs already is left alone. */
+    /** Starts a server, with an empty store if the action says so. Does nothing if the server is running. */
     Outcome start(StartServer action);
 
-    /** Stops a server. A server that does not run is left alone. */
+    /** Stops a server. Does nothing if the server is not running. */
     Outcome stop(StopServer action);
 
     /**
-     * Stops a server in lame duck mode and starts it again with its store. A server that does not run is started, as after a restart that was interrupted.
+     * Stops a server with SIGTERM, not in lame duck mode, and starts it again with its store. The engine has already
+     * moved its stream leaders away. A server that is not running, as after an interrupted restart, is only started.
      *
-     * @param answers whether the server answers, wherever it runs
+     * @param isReachable whether the server responds through the cluster, wherever it runs
      */
-    Outcome restart(RestartServer action, boolean answers);
+    Outcome restart(RestartServer action, boolean isReachable);
 
     /**
-     * Stops a server and starts it again with another release, and with the same configuration and store. A server that does not run is started.
+     * Restarts a server with another nats-server version, keeping its configuration and store. A server that is not
+     * running is only started.
      *
-     * @param answers whether the server answers, wherever it runs
+     * @param isReachable whether the server responds through the cluster, wherever it runs
      */
-    Outcome upgrade(UpgradeServer action, boolean answers);
+    Outcome upgrade(UpgradeServer action, boolean isReachable);
 
     /** Writes the tags of the action into the configuration of a running server, and changes nothing else. */
     Outcome retag(RetagServer action);
 
     /**
-     * Puts the compiled configuration of a running server in place, with the tags of the action, and restarts the server if the
-     * action says so; a reload is asked for afterwards.
+     * Installs the compiled configuration of a server, with the tags of the action, and restarts the server if the
+     * action says so. Otherwise the engine reloads it afterwards.
      *
-     * @param answers whether the server answers, wherever it runs
+     * @param isReachable whether the server responds through the cluster, wherever it runs
      */
-    default Outcome configure(ConfigureServer action, boolean answers) {
-        boolean interrupted = action.restart() && !answers; // it was stopped after its file was written
+    default Outcome configure(ConfigureServer action, boolean isReachable) {
+        boolean interrupted = action.restart() && !isReachable; // it was stopped after its file was written
         Outcome written = interrupted ? new Outcome.Acted("") : retag(new RetagServer(action.server(), action.tags()));
         if (!(written instanceof Outcome.Acted)) {
             return written;
         }
         return action.restart()
-                ? restart(new RestartServer(action.server(), Role.SERVER), answers)
+                ? restart(new RestartServer(action.server(), Role.SERVER), isReachable)
                 : new Outcome.Acted("The new configuration of " + Messages.of(action.server()) + " is in place.");
     }
 
     /**
-     * Makes a running server reload what {@link #retag} or {@link #configure} has just written, where no request can do so:
-     * before 2.10. A driver whose command has reloaded it already does nothing.
+     * Makes a server reload what {@link #retag} or {@link #configure} has just written. It is called only before 2.10,
+     * which has no reload request. A driver whose command has already reloaded the server does nothing.
      */
     Outcome reload(ServerName server);
 
     /**
-     * Puts back the configuration that {@link #configure} replaced, since the server refuses the new one and would not start with
-     * it. Returns whether it is in place again.
+     * Restores the configuration that {@link #configure} replaced, after the server has rejected the new one and would
+     * not start with it. Returns whether the old configuration is in place again.
      */
     default boolean revert(ServerName server) {
         return false;
@@ -71,26 +76,26 @@ public interface Driver {
     /** Copies the store of a running server. */
     Outcome copy(ServerName server);
 
-    /** Returns whether {@link #copy} works without a person. */
+    /** Returns whether {@link #copy} works without the operator. */
     boolean copies();
 
     /**
-     * What can be known before the first step of a plan: that a person will have to carry out an action, or that it will fail.
-     * The text says why. Empty if nothing speaks against it.
+     * Checks an action before the first step of the plan. Returns {@link Outcome.ByPerson} if it will be a manual step
+     * and {@link Outcome.Failed} if it will fail, each with the reason; empty if no problem is known.
      */
     default Optional<Outcome> foreseen(Action action) {
         return Optional.empty();
     }
 
-    /** The result of an action. */
+    /** The result of a driver operation, with a text for the operator. */
     sealed interface Outcome {
-        /** The driver did it. */
+        /** The driver has carried out the operation. */
         record Acted(String what) implements Outcome {}
 
-        /** A person has to do it; the text says what. */
+        /** The operation is a manual step; the text has the instructions. */
         record ByPerson(String what) implements Outcome {}
 
-        /** It cannot be done. */
+        /** The operation failed. */
         record Failed(String why) implements Outcome {}
     }
 }

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the cluster at the end of a plan. */
+/** Compares the cluster with the state that the plan should leave it in. */
 public interface EndCheck {
     /**
-     * Returns the invariants that are broken, as sentences.
+     * Returns one sentence for each violated invariant.
      *
-     * @param earlier the observation before, if there was one
-     * @param without a site that is meant to be away; null for none
+     * @param earlier the previous snapshot, if there is one
+     * @param without a site that is expected to be down; null for none
      */
-    List<String> broken(ClusterSnapshot now, @Nullable ClusterSnapshot earlier, @Nullable SiteName without);
+    List<String> broken(ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without);
 
-    /** Says in what a server differs from the configuration that the topology has for it; empty if in nothing that is known. */
-    default Optional<String> unlike(ServerName server, ClusterSnapshot now) {
+    /** Describes how a server differs from its compiled configuration; empty if no difference is known. */
+    default Optional<String> unlike(ServerName server, ClusterSnapshot snapshot) {
         return Optional.empty();
     }
 
@@ -26,7 +26,7 @@ public interface EndCheck {
      * Returns whether a server provably runs the configuration that the topology has for it. An implementation that does
      * not compare configurations accepts the conditions of the plan as proof.
      */
-    default boolean confirms(ServerName server, ClusterSnapshot now) {
+    default boolean confirms(ServerName server, ClusterSnapshot snapshot) {
         return true;
     }
 }

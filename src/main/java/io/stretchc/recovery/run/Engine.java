@@ -120,7 +120,7 @@ public final class Engine {
                 .filter(s -> !run.progress.done(s.id()) || looksAgain(s.action()))
                 .toList();
         try {
-            for (ParallelGroup block : ParallelGroup.of(open)) {
+            for (ParallelGroup block : ParallelGroup.partition(open)) {
                 if (block.changesCluster()) {
                     checkLock();
                 }
@@ -128,14 +128,14 @@ public final class Engine {
                 carryOut(block);
             }
         } finally {
-            run.tellAll();
+            run.flushReports();
         }
         if (end < steps.size()) {
             return new End.Paused(steps.get(end - 1).id());
         }
         long millis = (setup.pace().nanos() - begun) / 1_000_000;
-        run.write(new Entry.Finished(setup.pace().now(), millis, added / 1_000_000, run.broken));
-        return new End.Finished(run.broken);
+        run.write(new Entry.Finished(setup.pace().now(), millis, added / 1_000_000, run.brokenInvariants));
+        return new End.Finished(run.brokenInvariants);
     }
 
     /** Stops if another run holds the lock too. Each side of a network partition has a lock of its own until it heals. */
@@ -181,7 +181,7 @@ public final class Engine {
                         present state.""", again);
             }
             run.write(new Entry.Note(setup.pace().now(), step.id(), again));
-            run.voice().say("  " + again + " It is removed again.");
+            run.listener().say("  " + again + " It is removed again.");
             carryOut(new ParallelGroup(List.of(List.of(step))));
         }
     }
@@ -196,7 +196,8 @@ public final class Engine {
     }
 
     private void carryOut(ParallelGroup block) throws ApplyFailure, RecorderFault {
-        var waiting = new ArrayDeque<>(seen == null ? block.chains() : block.inOrder(sizes(seen), whole(seen)));
+        var waiting =
+                new ArrayDeque<>(seen == null ? block.chains() : block.chainsInStartOrder(sizes(seen), whole(seen)));
         var going = new ArrayList<Chain>();
         Duration pause = SHORTEST;
         long polled = 0;
@@ -218,21 +219,21 @@ public final class Engine {
             going.removeIf(Chain::done);
             moving.addAll(start(waiting, going, now));
             boolean moved = !moving.isEmpty();
-            cost.pay(moving, setup.pace().nanos() - iteration + polled);
+            cost.charge(moving, setup.pace().nanos() - iteration + polled);
             for (Chain chain : moving) {
                 if (chain.done()) {
-                    cost.end(chain, setup.pace().nanos() - blockBegun);
+                    cost.recordEnd(chain, setup.pace().nanos() - blockBegun);
                 }
             }
             first = false;
             if (waiting.isEmpty() && going.isEmpty()) {
-                added += cost.added();
+                added += cost.overheadNanos();
                 return;
             }
             if (setup.pace().nanos() - told > TELL.toNanos() && !going.isEmpty()) {
                 told = setup.pace().nanos();
                 StepExecution slow = going.get(0).current;
-                run.voice().waits(slow.waiting(now) + " (" + slow.outlook() + ")");
+                run.listener().waits(slow.waiting(now) + " (" + slow.outlook() + ")");
             }
             pause = moved ? SHORTEST : longer(pause);
             polled = rest(pause, going);
@@ -265,7 +266,7 @@ public final class Engine {
         Map<StreamId, Long> sizes = waiting.isEmpty() ? Map.of() : sizes(now);
         long bytes = going.stream().mapToLong(c -> c.bytes).sum();
         while (!waiting.isEmpty()) {
-            long size = ParallelGroup.size(waiting.getFirst(), sizes);
+            long size = ParallelGroup.largestStreamBytes(waiting.getFirst(), sizes);
             if (!going.isEmpty() && (going.size() >= setup.moves() || bytes + size > setup.bytes())) {
                 return started;
             }
@@ -306,7 +307,7 @@ public final class Engine {
                     stillAlone(Duration.ofNanos(begun - activeAt));
                 }
                 activeAt = begun;
-                run.lookedAt = begun;
+                run.lastObservationStartNanos = begun;
                 ClusterSnapshot now = setup.cluster().look();
                 earlier = seen;
                 seen = now;
@@ -326,7 +327,7 @@ public final class Engine {
                                             ? ""
                                             : " Fix the cause, then run apply again: it continues where it stopped."));
                 }
-                run.voice().say("  " + e.getMessage() + " Trying again.");
+                run.listener().say("  " + e.getMessage() + " Trying again.");
                 pause(LONGEST);
             }
         }
@@ -388,9 +389,9 @@ public final class Engine {
 
     private void repeat(Step step, ClusterSnapshot now, String why) throws RecorderFault {
         repeatedAt = setup.pace().nanos();
-        run.voice().say("  " + why);
+        run.listener().say("  " + why);
         run.write(new Entry.Note(setup.pace().now(), step.id(), why));
-        again = step.action().accept(run.calls(now, () -> {})).map(call -> run.make(call, repeatedAt));
+        again = step.action().accept(run.actionCalls(now, () -> {})).map(call -> run.submit(call, repeatedAt));
     }
 
     /** The steps of one stream, one after another. */

@@ -40,7 +40,7 @@ public final class ObservedProgress {
     private static final String UNCONFIRMED =
             "the server has restarted, but its configuration cannot be confirmed; it restarts again";
 
-    private final ClusterSnapshot seen;
+    private final ClusterSnapshot snapshot;
     private final List<ParallelGroup> groups;
     private final List<ServerName> votersBefore;
     private final Map<StepId, StepEffect> effects = new HashMap<>();
@@ -51,10 +51,10 @@ public final class ObservedProgress {
     /** The steps that an earlier run finished, and those that it had only begun. */
     private record Position(List<Step> done, List<Step> begun) {}
 
-    private ObservedProgress(Plan plan, ClusterModel cluster, ClusterSnapshot seen, EndCheck configurations) {
-        this.seen = seen;
-        this.groups = ParallelGroup.of(plan.steps());
-        var servers = new MembershipView(cluster, seen);
+    private ObservedProgress(Plan plan, ClusterModel cluster, ClusterSnapshot snapshot, EndCheck configurations) {
+        this.snapshot = snapshot;
+        this.groups = ParallelGroup.partition(plan.steps());
+        var servers = new MembershipView(cluster, snapshot);
         votersBefore = plan.steps().stream()
                 .filter(step -> step.action().is(Trait.COUNTS_SERVERS))
                 .flatMap(step -> step.after().stream())
@@ -65,7 +65,7 @@ public final class ObservedProgress {
             StepEffect.of(step).ifPresent(effect -> {
                 List<StepEffect> before = earlier.computeIfAbsent(effect.subject(), key -> new ArrayList<>());
                 effects.put(step.id(), effect);
-                if (effect.isVisible(seen, servers, configurations)) {
+                if (effect.isVisible(snapshot, servers, configurations)) {
                     visible.add(step.id());
                     if (isUnconfirmedRestart(step.action(), configurations)) {
                         unconfirmedRestarts.add(step.id());
@@ -79,12 +79,12 @@ public final class ObservedProgress {
     }
 
     /** The journal entries that stand for the lost ones; empty if the cluster shows no earlier run of the plan. */
-    public static List<Entry> entries(
-            Plan plan, ClusterModel cluster, ClusterSnapshot seen, EndCheck configurations, Instant now) {
-        var progress = new ObservedProgress(plan, cluster, seen, configurations);
-        return progress.interruptedRestart()
-                .or(progress::earliestPosition)
-                .map(position -> progress.entries(position, now))
+    public static List<Entry> reconstruct(
+            Plan plan, ClusterModel cluster, ClusterSnapshot snapshot, EndCheck configurations, Instant now) {
+        var progress = new ObservedProgress(plan, cluster, snapshot, configurations);
+        return progress.findInterruptedRestart()
+                .or(progress::findEarliestPosition)
+                .map(position -> progress.toEntries(position, now))
                 .orElseGet(() -> progress.unconfirmedRestarts.stream()
                         .<Entry>map(step -> new Entry.Note(now, step, UNCONFIRMED))
                         .toList());
@@ -93,7 +93,7 @@ public final class ObservedProgress {
     /** A server may have restarted for another reason, so without a matching digest its restart is no evidence. */
     private boolean isUnconfirmedRestart(Action action, EndCheck configurations) {
         ServerName server = action.restarts();
-        return server != null && action.is(Trait.CONFIGURES) && !configurations.confirms(server, seen);
+        return server != null && action.is(Trait.CONFIGURES) && !configurations.confirms(server, snapshot);
     }
 
     /** Returns whether an effect cannot have been visible before the plan. A later step may restore an original value. */
@@ -111,11 +111,11 @@ public final class ObservedProgress {
         return action.is(Trait.CONFIGURES) && action.restarts() == null;
     }
 
-    private Optional<Position> interruptedRestart() {
+    private Optional<Position> findInterruptedRestart() {
         for (int group = lastGroupWithEvidence() + 1; group < groups.size(); group++) {
             Step step = groups.get(group).chains().get(0).get(0);
             ServerName server = step.action().restarts();
-            if (server != null && seen.server(server).isEmpty()) {
+            if (server != null && snapshot.server(server).isEmpty()) {
                 Map<Subject, StepEffect> expected = lastEffects(stepsBefore(group));
                 expected.remove(new ServerSubject(server.peerId()));
                 return areVisible(expected) && !wasRemoved(server)
@@ -129,11 +129,11 @@ public final class ObservedProgress {
     /** A server that was removed from the meta group since the plan was created must not start on its old store. */
     private boolean wasRemoved(ServerName server) {
         return votersBefore.contains(server)
-                && !seen.ungrouped()
-                && !seen.meta().mayCount(server);
+                && !snapshot.ungrouped()
+                && !snapshot.meta().mayCount(server);
     }
 
-    private Optional<Position> earliestPosition() {
+    private Optional<Position> findEarliestPosition() {
         if (evidence.isEmpty()) {
             return Optional.empty();
         }
@@ -228,7 +228,7 @@ public final class ObservedProgress {
         return !step.action().copies().isEmpty() || (isReload(step.action()) && isLastEffect);
     }
 
-    private List<Entry> entries(Position position, Instant now) {
+    private List<Entry> toEntries(Position position, Instant now) {
         var entries = new ArrayList<Entry>();
         List<Step> applied = Stream.concat(position.done().stream(), position.begun().stream())
                 .toList();

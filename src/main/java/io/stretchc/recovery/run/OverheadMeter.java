@@ -5,36 +5,41 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Measures by how much, at most, a run lengthens the time that the cluster itself takes, for one group of chains that run side by side. Each chain is charged for the observations in which it moved and for the wait before them, since what was observed may have been so during all of that wait. A chain that had to wait for room is charged for everything charged before it. A group is done with its last chain, so that the overhead is how much sooner that would have been without the charges.
+ * Estimates an upper bound for the time that polling adds to one {@link ParallelGroup}. The journal records it as
+ * {@code addedMs}, and drill reports show it.
  *
- * @param <C> the type of chains
+ * <p>A chain is charged for each observation in which it advanced, and for the sleep before it, since the cluster may
+ * have been ready during all of that sleep. A chain that had to wait for its turn inherits all earlier charges. The
+ * overhead is how much sooner the last chain would have ended without the charges.
+ *
+ * @param <C> the type of the chains
  */
 final class OverheadMeter<C> {
-    private final Map<C, Long> ours = new HashMap<>();
-    private long paid;
-    private long last;
-    private long lastWithout;
+    private final Map<C, Long> chargedNanos = new HashMap<>();
+    private long totalChargedNanos;
+    private long lastEndNanos;
+    private long lastEndWithoutChargesNanos;
 
-    /** Charges these chains for an observation that took so many nanoseconds with the wait before it. */
-    void pay(Collection<C> moving, long nanos) {
-        if (moving.isEmpty()) {
+    /** Charges the chains that advanced for one observation and the sleep before it. */
+    void charge(Collection<C> advanced, long nanos) {
+        if (advanced.isEmpty()) {
             return;
         }
-        paid += nanos;
-        for (C chain : moving) {
-            Long before = ours.get(chain);
-            ours.put(chain, before == null ? paid : before + nanos);
+        totalChargedNanos += nanos;
+        for (C chain : advanced) {
+            Long previousCharge = chargedNanos.get(chain);
+            chargedNanos.put(chain, previousCharge == null ? totalChargedNanos : previousCharge + nanos);
         }
     }
 
-    /** Records that a chain is done, so many nanoseconds after the group began. */
-    void end(C chain, long since) {
-        last = Math.max(last, since);
-        lastWithout = Math.max(lastWithout, since - ours.getOrDefault(chain, 0L));
+    /** Records that a chain ended, this long after the group began. */
+    void recordEnd(C chain, long elapsedNanos) {
+        lastEndNanos = Math.max(lastEndNanos, elapsedNanos);
+        lastEndWithoutChargesNanos =
+                Math.max(lastEndWithoutChargesNanos, elapsedNanos - chargedNanos.getOrDefault(chain, 0L));
     }
 
-    /** The overhead in nanoseconds. */
-    long added() {
-        return last - lastWithout;
+    long overheadNanos() {
+        return lastEndNanos - lastEndWithoutChargesNanos;
     }
 }

@@ -15,19 +15,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Steps that may run at the same time. The steps of one stream run one after the other, in a chain. A stream and the
- * streams that copy from it share a chain: if they move at the same time, the copying stops for seconds (2.12.15,
- * 2.15.3). A step for the whole cluster is alone in its group. Moves, re-creations and changes of leaders never share a
- * group: leaders move last.
+ * Consecutive steps of a plan that may run at the same time, divided into chains. The steps of a chain run one after
+ * the other.
+ *
+ * <p>Each stream has a chain, which it shares with its mirrors and sourcing streams: if they move at the same time, the
+ * sourcing pauses for seconds (2.12.15, 2.15.3). A step that is not about a stream is alone in its group. Steps of
+ * different {@link Action.Phase phases} never share a group, so that leaders move last.
  */
 record ParallelGroup(List<List<Step>> chains) {
     ParallelGroup {
         chains = chains.stream().map(List::copyOf).toList();
     }
 
-    /** Divides steps into groups, in their order. */
-    static List<ParallelGroup> of(List<Step> steps) {
-        var blocks = new ArrayList<ParallelGroup>();
+    /** Divides steps into groups, keeping their order. */
+    static List<ParallelGroup> partition(List<Step> steps) {
+        var groups = new ArrayList<ParallelGroup>();
         var chains = new LinkedHashMap<StreamId, List<Step>>();
         var origins = new HashMap<StreamId, StreamId>();
         steps.forEach(s -> s.action().copyingStreams().forEach(c -> origins.put(c, s.action().stream())));
@@ -35,18 +37,18 @@ record ParallelGroup(List<List<Step>> chains) {
         for (Step step : steps) {
             StreamId stream = step.action().stream();
             if (stream == null || step.action().phase() != phase) {
-                close(blocks, chains);
+                closeGroup(groups, chains);
             }
             phase = step.action().phase();
             if (stream == null) {
-                blocks.add(new ParallelGroup(List.of(List.of(step))));
+                groups.add(new ParallelGroup(List.of(List.of(step))));
             } else {
-                chains.computeIfAbsent(first(stream, origins), k -> new ArrayList<>())
+                chains.computeIfAbsent(findRootOrigin(stream, origins), k -> new ArrayList<>())
                         .add(step);
             }
         }
-        close(blocks, chains);
-        return blocks;
+        closeGroup(groups, chains);
+        return groups;
     }
 
     /** Returns whether a step of the group changes servers, streams or leaders. */
@@ -59,45 +61,47 @@ record ParallelGroup(List<List<Step>> chains) {
                         && !action.is(Trait.COUNTS_SERVERS));
     }
 
-    /** The first stream of a line of copies. If streams copy from each other in a circle, the first one by name. */
-    private static StreamId first(StreamId stream, Map<StreamId, StreamId> origins) {
-        var seen = new TreeSet<StreamId>();
-        StreamId at = stream;
-        while (seen.add(at) && origins.containsKey(at)) {
-            at = origins.get(at);
+    /**
+     * Follows mirrors and sources back to the stream that they all copy from; in a cycle, returns the first by name.
+     */
+    private static StreamId findRootOrigin(StreamId stream, Map<StreamId, StreamId> origins) {
+        var visited = new TreeSet<StreamId>();
+        StreamId current = stream;
+        while (visited.add(current) && origins.containsKey(current)) {
+            current = origins.get(current);
         }
-        return origins.containsKey(at) ? seen.first() : at;
+        return origins.containsKey(current) ? visited.first() : current;
     }
 
-    private static void close(List<ParallelGroup> blocks, Map<StreamId, List<Step>> chains) {
+    private static void closeGroup(List<ParallelGroup> groups, Map<StreamId, List<Step>> chains) {
         if (!chains.isEmpty()) {
-            blocks.add(new ParallelGroup(new ArrayList<>(chains.values())));
+            groups.add(new ParallelGroup(new ArrayList<>(chains.values())));
             chains.clear();
         }
     }
 
     /**
-     * The chains in the order in which they start. Streams that lack something come first, the smallest of them before the
-     * others: nobody waits for a small stream while a large one is copied. Of those that lack nothing, the largest comes first:
-     * a stream that moved to both sides of a link would wait behind its messages.
+     * Returns the chains in the order in which they start. Degraded streams come first, smallest first, so that none
+     * waits behind a large transfer. Healthy streams follow, largest first: a stream that already spans the link
+     * between two sites would otherwise queue behind the messages of the large one.
      *
-     * @param whole the streams that have a leader and all their replicas
+     * @param fullyReplicated the streams that have a leader and all their replicas
      */
-    List<List<Step>> inOrder(Map<StreamId, Long> sizes, Set<StreamId> whole) {
+    List<List<Step>> chainsInStartOrder(Map<StreamId, Long> sizes, Set<StreamId> fullyReplicated) {
         return chains.stream()
-                .sorted(Comparator.comparing((List<Step> c) -> idle(c, whole))
-                        .thenComparing(c -> idle(c, whole) ? -size(c, sizes) : size(c, sizes)))
+                .sorted(Comparator.comparing((List<Step> chain) -> isFullyReplicated(chain, fullyReplicated))
+                        .thenComparing(c -> isFullyReplicated(c, fullyReplicated)
+                                ? -largestStreamBytes(c, sizes)
+                                : largestStreamBytes(c, sizes)))
                 .toList();
     }
 
-    private static boolean idle(List<Step> chain, Set<StreamId> whole) {
-        return chain.stream().allMatch(s -> whole.contains(s.action().stream()));
+    private static boolean isFullyReplicated(List<Step> chain, Set<StreamId> fullyReplicated) {
+        return chain.stream().allMatch(s -> fullyReplicated.contains(s.action().stream()));
     }
 
-    /**
-     * The bytes of the largest stream of a chain, whose streams move one at a time; 0 for a step of the whole cluster.
-     */
-    static long size(List<Step> chain, Map<StreamId, Long> sizes) {
+    /** Returns the size of the chain's largest stream, since its streams move one at a time; 0 if it has no stream. */
+    static long largestStreamBytes(List<Step> chain, Map<StreamId, Long> sizes) {
         return chain.stream()
                 .map(s -> s.action().stream())
                 .filter(Objects::nonNull)

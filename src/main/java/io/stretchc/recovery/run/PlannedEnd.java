@@ -17,52 +17,57 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks at the end of a plan that the cluster is in the state that the plan leads to. */
+/** The standard {@link EndCheck}: verifies the invariants that the plan's scenario is expected to establish. */
 public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison comparison) implements EndCheck {
-    /** Says in what a server differs from its compiled configuration. */
+    /** Compares a running server with its compiled configuration; see {@link EndCheck#unlike}. */
     @FunctionalInterface
     public interface Comparison {
-        Optional<String> unlike(ServerName server, ClusterSnapshot now);
+        Optional<String> unlike(ServerName server, ClusterSnapshot snapshot);
 
         /** See {@link EndCheck#confirms}. */
-        default boolean confirms(ServerName server, ClusterSnapshot now) {
+        default boolean confirms(ServerName server, ClusterSnapshot snapshot) {
             return true;
         }
     }
 
-    /** An end without compiled configurations. */
+    /** Creates a check that does not compare configurations. */
     public PlannedEnd(ResolvedTopology topology, Plan plan) {
-        this(topology, plan, (server, now) -> Optional.empty());
+        this(topology, plan, (server, snapshot) -> Optional.empty());
     }
 
     @Override
-    public Optional<String> unlike(ServerName server, ClusterSnapshot now) {
-        return comparison.unlike(server, now);
+    public Optional<String> unlike(ServerName server, ClusterSnapshot snapshot) {
+        return comparison.unlike(server, snapshot);
     }
 
     @Override
-    public boolean confirms(ServerName server, ClusterSnapshot now) {
-        return comparison.confirms(server, now);
+    public boolean confirms(ServerName server, ClusterSnapshot snapshot) {
+        return comparison.confirms(server, snapshot);
     }
 
     @Override
-    public List<String> broken(ClusterSnapshot now, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
-        ResolvedTopology there = ReplacementResolver.of(topology, now).topology();
-        return ScenarioTarget.of(World.of(now, there), plan.scenario())
+    public List<String> broken(
+            ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
+        ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
+        return ScenarioTarget.of(World.of(snapshot, current), plan.scenario())
                 .holds()
-                .broken(new CheckContext(withLeaving(there, now), now, earlier, null, Configurations.UNKNOWN));
+                .broken(new CheckContext(
+                        withUndeclaredMembers(current, snapshot), snapshot, earlier, null, Configurations.UNKNOWN));
     }
 
-    /** Members that run and that the topology no longer has stay, if this plan does not remove them: another one will. */
-    private ResolvedTopology withLeaving(ResolvedTopology there, ClusterSnapshot now) {
-        List<ServerName> leaving = now.members().stream()
-                .filter(s -> now.meta().counts(s.name())
+    /**
+     * Adds the running meta group members that the topology no longer declares and this plan does not remove. They are
+     * no violation, because a later plan removes them.
+     */
+    private ResolvedTopology withUndeclaredMembers(ResolvedTopology current, ClusterSnapshot snapshot) {
+        List<ServerName> undeclared = snapshot.members().stream()
+                .filter(s -> snapshot.meta().counts(s.name())
                         && plan.steps().stream()
                                 .flatMap(step -> Stream.ofNullable(step.action().leavesMetaGroup()))
                                 .noneMatch(p -> p.id().equals(s.peer())))
                 .map(ServerState::name)
-                .filter(n -> there.backbone().all().noneMatch(m -> m.name().equals(n)))
+                .filter(n -> current.backbone().all().noneMatch(m -> m.name().equals(n)))
                 .toList();
-        return leaving.isEmpty() ? there : FailureScope.withUndeclared(there, FailureScope.named(leaving));
+        return undeclared.isEmpty() ? current : FailureScope.withUndeclared(current, FailureScope.named(undeclared));
     }
 }

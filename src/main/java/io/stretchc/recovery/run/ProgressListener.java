@@ -2,7 +2,7 @@ package io.stretchc.recovery.run;
 
 /** Reports the progress of a run to the operator. */
 public interface ProgressListener {
-    /** Reports a line. */
+    /** Prints a line. */
     void say(String line);
 
     /** Reports, every few seconds, what the run waits for. */

@@ -15,81 +15,97 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a server runs the configuration that a step gives it. It may have read its former file once more, if the new one is
- * not where it looks for it. Settings that differed before and still do show that, or the same digest.
+ * Checks that a server runs the configuration that a step gives it. If the new file is not where the server reads its
+ * configuration, a reload or restart succeeds and changes nothing. An unchanged digest shows that, or settings that
+ * differ from the topology exactly as before.
  */
 final class ReloadVerifier {
-    private final ApplySession run;
+    private final ApplySession session;
     private final Action action;
-    /** The server that gets it; null for a step about something else. */
-    private final @Nullable ServerName name;
+    /** The server that the step configures; null for any other step. */
+    private final @Nullable ServerName serverName;
 
-    private @Nullable Look first;
-    private @Nullable Look last;
+    private @Nullable LoadedConfiguration first;
+    private @Nullable LoadedConfiguration last;
 
-    /** What a server told when it had read its configuration at this time. */
-    private record Look(@Nullable String read, @Nullable String digest, Optional<String> unlike) {
-        boolean same(Look other) {
+    /**
+     * A configuration as the server reports it.
+     *
+     * @param loadedAt the time at which the server loaded it
+     * @param difference how it differs from the compiled configuration, if that is known
+     */
+    private record LoadedConfiguration(
+            @Nullable String loadedAt, @Nullable String digest, Optional<String> difference) {
+        boolean isSameAs(LoadedConfiguration other) {
             return (digest != null && digest.equals(other.digest))
-                    || (unlike.isPresent() && unlike.equals(other.unlike));
+                    || (difference.isPresent() && difference.equals(other.difference));
         }
     }
 
-    ReloadVerifier(ApplySession run, Action action) {
-        this.run = run;
+    ReloadVerifier(ApplySession session, Action action) {
+        this.session = session;
         this.action = action;
-        name = action.is(CONFIGURES) ? action.server() : null;
+        serverName = action.is(CONFIGURES) ? action.server() : null;
     }
 
-    /** Looks at the server; returns whether it runs a configuration that is known to be its former one. */
-    boolean isFormer(ClusterSnapshot seen) {
-        ServerState server = name == null ? null : seen.server(name).orElse(null);
-        if (name != null && server != null && server.now().configured() != null) {
-            String read = server.now().configured();
-            if (last == null || !Objects.equals(last.read, read)) {
-                last = new Look(
-                        read, server.now().configDigest(), run.setup.judge().unlike(name, seen));
+    /** Records the server's configuration in this snapshot, and returns whether it is known to be the old one. */
+    boolean runsOldConfiguration(ClusterSnapshot snapshot) {
+        ServerState server =
+                serverName == null ? null : snapshot.server(serverName).orElse(null);
+        if (serverName != null && server != null && server.now().configured() != null) {
+            String loadedAt = server.now().configured();
+            if (last == null || !Objects.equals(last.loadedAt, loadedAt)) {
+                last = new LoadedConfiguration(
+                        loadedAt,
+                        server.now().configDigest(),
+                        session.setup.judge().unlike(serverName, snapshot));
             }
             first = first == null ? last : first;
         }
-        return first != null && last != null && last.same(first) && last.unlike.isPresent();
+        return first != null && last != null && last.isSameAs(first) && last.difference.isPresent();
     }
 
     /**
-     * The further postcondition of a restart that no run has made yet: the server starts once more. It may
-     * have restarted since the plan for another reason, and only a digest could prove that it got the new configuration.
+     * Returns an additional postcondition for a restart that no run has called yet: the server's process must change
+     * again. The server may have restarted for another reason since the plan was created, and only a digest could prove
+     * that it got the new configuration then.
      */
-    Optional<Condition> restartProof(ClusterSnapshot seen) {
-        if (name == null || action.restarts() == null || run.setup.judge().confirms(name, seen)) {
+    Optional<Condition> restartProof(ClusterSnapshot snapshot) {
+        if (serverName == null
+                || action.restarts() == null
+                || session.setup.judge().confirms(serverName, snapshot)) {
             return Optional.empty();
         }
-        ServerState server = seen.server(name).orElse(null);
+        ServerState server = snapshot.server(serverName).orElse(null);
         if (server == null) {
             return Optional.empty();
         }
         return Optional.of(
                 server.jetstream() == ServerState.JetStream.ENABLED
-                        ? new Restarted(name, server.now().id())
+                        ? new Restarted(serverName, server.now().id())
                         : new Reconfigured(
-                                name, Objects.requireNonNullElse(server.now().configured(), "")));
+                                serverName,
+                                Objects.requireNonNullElse(server.now().configured(), "")));
     }
 
-    /** Says that the server has read its former configuration again; empty if it has not, or if that is not known. */
-    Optional<String> inVain() {
-        return first == null || last == null || Objects.equals(first.read, last.read) || !last.same(first)
-                ? Optional.empty()
-                : Optional.of(Messages.of(String.valueOf(name))
-                        + " has read its configuration again, but not the new one."
-                        + last.unlike.map(u -> " " + u).orElse("")
-                        + " Put the new file where this server reads its own.");
+    /** Describes a reload or restart that loaded the old configuration again; empty if none is known. */
+    Optional<String> describeIneffectiveReload() {
+        if (first == null || last == null || Objects.equals(first.loadedAt, last.loadedAt) || !last.isSameAs(first)) {
+            return Optional.empty();
+        }
+        return Optional.of(Messages.of(String.valueOf(serverName))
+                + " has read its configuration again, but not the new one."
+                + last.difference.map(difference -> " " + difference).orElse("")
+                + " Put the new file where this server reads its own.");
     }
 
-    /** What is worth a note when the step is done: settings that still differ, or that nothing has changed. */
-    Optional<String> remark() {
+    /** Returns the note for a completed reload after which settings still differ, or nothing has changed. */
+    Optional<String> describeRemainingDifference() {
         return last == null || action.restarts() != null
                 ? Optional.empty()
-                : last.unlike.or(() -> inVain().map(w -> Messages.of(String.valueOf(name))
-                        + " has the same configuration as before. Either it was the new one already, or the new file is not"
-                        + " where this server reads its own: `stretchc verify --config FILE` compares it."));
+                : last.difference.or(() -> describeIneffectiveReload()
+                        .map(w -> Messages.of(String.valueOf(serverName))
+                                + " has the same configuration as before. Either it was the new one already, or the new file is not"
+                                + " where this server reads its own: `stretchc verify --config FILE` compares it."));
     }
 }

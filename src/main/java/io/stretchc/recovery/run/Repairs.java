@@ -41,7 +41,7 @@ final class Repairs {
         this.step = step;
         this.calls = calls;
         this.lasting = lasting;
-        begun = run.pace().nanos();
+        begun = run.clock().nanos();
         movedAt = begun;
     }
 
@@ -56,27 +56,30 @@ final class Repairs {
      * @param requests what can be asked of the cluster as it was seen
      * @param open what must hold before the step can begin, and does not
      */
-    void look(JetStreamRequests requests, ClusterSnapshot seen, List<Condition> open) throws RecorderFault {
+    void look(ActionCalls requests, ClusterSnapshot seen, List<Condition> open) throws RecorderFault {
         repair(Repair.START_AGAIN, startAgain(requests, seen));
         repair(Repair.LEAD_ANEW, leadAnew(requests, seen, open));
         StreamId stream = step.action().awaitedReplicas() > 0 ? step.action().stream() : null;
         if (stream == null) {
             return;
         }
-        boolean early = run.pace().nanos() - begun < ELECTIONS;
-        Optional<Call> election = calls.due() && early ? requests.leaders().anew(stream) : Optional.empty();
+        boolean early = run.clock().nanos() - begun < ELECTIONS;
+        Optional<Call> election =
+                calls.due() && early ? requests.leaderCalls().reelectUnrecordedLeaders(stream) : Optional.empty();
         repair(Repair.ELECT_ANEW, election);
         repair(Repair.REFILL, calls.due() && election.isEmpty() ? refill(requests, stream, seen) : Optional.empty());
         repair(Repair.TELL_MEMBERS, calls.due() ? requests.tellMembers(stream) : Optional.empty());
-        repair(Repair.LEAD_ELSEWHERE, calls.due() ? requests.leaders().elsewhere(stream) : Optional.empty());
+        repair(
+                Repair.LEAD_ELSEWHERE,
+                calls.due() ? requests.leaderCalls().transferToNewPeers(stream) : Optional.empty());
         repair(Repair.LEAD_CONSUMER, calls.due() ? requests.leadConsumers(stream) : Optional.empty());
     }
 
     /** Repairs a state that has lasted for too long; empty if the cluster is not in it. */
     private void repair(Repair repair, Optional<Call> call) throws RecorderFault {
-        if (lasting.lasts(repair, call.isPresent(), repair.after().toNanos())) {
-            lasting.forget(repair);
-            movedAt = repair == Repair.ELECT_ANEW ? run.pace().nanos() : movedAt;
+        if (lasting.hasLasted(repair, call.isPresent(), repair.after().toNanos())) {
+            lasting.reset(repair);
+            movedAt = repair == Repair.ELECT_ANEW ? run.clock().nanos() : movedAt;
             if (made.add(repair)) {
                 run.note(step, repair.note());
             }
@@ -85,7 +88,7 @@ final class Repairs {
     }
 
     /** The server of this step, or, while there is no meta leader, the arbiter that was to bring one, answers and does not join. */
-    private Optional<Call> startAgain(JetStreamRequests requests, ClusterSnapshot seen) {
+    private Optional<Call> startAgain(ActionCalls requests, ClusterSnapshot seen) {
         Action action = step.action();
         boolean led = new MetaCondition.MetaLed().holds(seen);
         boolean arbiter =
@@ -101,7 +104,7 @@ final class Repairs {
     }
 
     /** A replica of a stream for which this step waits gets nothing more from its leader. */
-    private Optional<Call> leadAnew(JetStreamRequests requests, ClusterSnapshot seen, List<Condition> open) {
+    private Optional<Call> leadAnew(ActionCalls requests, ClusterSnapshot seen, List<Condition> open) {
         return open.isEmpty()
                 ? Optional.empty()
                 : seen.streams().stream()
@@ -111,14 +114,14 @@ final class Repairs {
                         .filter(s -> s.members().stream()
                                 .filter(m -> !m.keepsUp())
                                 .flatMap(m -> s.copy(m.name()).stream())
-                                .anyMatch(c -> lasting.lasts(c, true, StepExecution.STILL)))
+                                .anyMatch(c -> lasting.hasLasted(c, true, StepExecution.STILL)))
                         .findFirst()
                         .flatMap(s -> Optional.ofNullable(s.now().leader())
-                                .map(l -> requests.leaders().off(s, l)));
+                                .map(l -> requests.leaderCalls().transferLeaderOff(s, l)));
     }
 
     /** The stream of this step lacks replicas, and all its members are well. Once it was scaled to these, it is scaled back. */
-    private Optional<Call> refill(JetStreamRequests requests, StreamId id, ClusterSnapshot seen) throws RecorderFault {
+    private Optional<Call> refill(ActionCalls requests, StreamId id, ClusterSnapshot seen) throws RecorderFault {
         int wanted = step.action().awaitedReplicas();
         StreamState stream = id.in(seen).orElse(null);
         if (stream == null

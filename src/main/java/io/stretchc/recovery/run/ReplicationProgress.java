@@ -9,57 +9,59 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What the copies of streams still lack that a step waits for. That a copy grows shows nothing: while clients write, it also
- * does so beside one that is stuck, and may fall behind all the same.
+ * Tracks how the replicas that a step waits for catch up with their leaders. Only a shrinking lag counts as progress:
+ * while clients write, a replica can grow and still fall behind.
  */
 final class ReplicationProgress {
-    /** The fewest messages that each copy has lacked so far. */
-    private final Map<String, Long> fewest = new HashMap<>();
+    /** The smallest lag that each replica has had so far, in messages. */
+    private final Map<String, Long> smallestLag = new HashMap<>();
 
-    private long movedAt = Long.MIN_VALUE;
-    private long bytes;
-    private long most;
-    private long mostAt;
-    private long seenAt;
+    private long lastProgressNanos = Long.MIN_VALUE;
+    private long remainingBytes;
+    private long peakRemainingBytes;
+    private long peakNanos;
+    private long lastObservationNanos;
 
-    /** Looks at the streams that are waited for, at a time in nanoseconds. */
-    void look(ClusterSnapshot seen, Predicate<StreamId> awaited, long now) {
-        bytes = 0;
-        for (StreamState stream : seen.streams()) {
-            Optional<StreamState.Copy> leading = stream.copy(stream.now().leader());
+    /** Records the lag of the awaited streams in a snapshot. */
+    void observe(ClusterSnapshot snapshot, Predicate<StreamId> awaited, long nowNanos) {
+        remainingBytes = 0;
+        for (StreamState stream : snapshot.streams()) {
+            Optional<StreamState.Copy> leaderReplica = stream.copy(stream.now().leader());
             var id = StreamId.of(stream);
-            if (leading.isPresent() && awaited.test(id)) {
-                stream.now().copies().forEach(c -> compare(id + " " + c.server(), leading.get(), c, now));
+            if (leaderReplica.isPresent() && awaited.test(id)) {
+                stream.now().copies().forEach(c -> recordLag(id + " " + c.server(), leaderReplica.get(), c, nowNanos));
             }
         }
-        if (bytes > most) {
-            most = bytes;
-            mostAt = now;
+        if (remainingBytes > peakRemainingBytes) {
+            peakRemainingBytes = remainingBytes;
+            peakNanos = nowNanos;
         }
-        seenAt = now;
+        lastObservationNanos = nowNanos;
     }
 
-    private void compare(String name, StreamState.Copy leading, StreamState.Copy copy, long now) {
-        bytes += Math.max(0, leading.bytes() - copy.bytes());
-        long lacks = Math.max(0, leading.lastSequence() - copy.lastSequence());
-        Long before = fewest.get(name);
-        if (before == null || lacks < before) {
-            fewest.put(name, lacks);
-            movedAt = before == null ? movedAt : now;
+    private void recordLag(String replicaKey, StreamState.Copy leaderReplica, StreamState.Copy replica, long nowNanos) {
+        remainingBytes += Math.max(0, leaderReplica.bytes() - replica.bytes());
+        long lag = Math.max(0, leaderReplica.lastSequence() - replica.lastSequence());
+        Long smallest = smallestLag.get(replicaKey);
+        if (smallest == null || lag < smallest) {
+            smallestLag.put(replicaKey, lag);
+            lastProgressNanos = smallest == null ? lastProgressNanos : nowNanos;
         }
     }
 
-    /** When a copy last lacked less than ever before; before any other time if that never happened. */
-    long movedAt() {
-        return movedAt;
+    /** Returns when a replica last reduced its smallest lag; {@link Long#MIN_VALUE} if none has. */
+    long lastProgressNanos() {
+        return lastProgressNanos;
     }
 
-    /** How much is left to copy, at the rate that was seen; empty while nothing is copied. */
-    Optional<String> outlook() {
-        double rate = (most - bytes) / Math.max(1e-9, (seenAt - mostAt) / 1e9);
-        return bytes < 1_000_000 || rate < 1
+    /** Describes how much is left to copy and how long it will take; empty while nothing is being copied. */
+    Optional<String> describeRemaining() {
+        double bytesPerSecond =
+                (peakRemainingBytes - remainingBytes) / Math.max(1e-9, (lastObservationNanos - peakNanos) / 1e9);
+        return remainingBytes < 1_000_000 || bytesPerSecond < 1
                 ? Optional.empty()
-                : Optional.of(bytes / 1_000_000 + " MB to copy at " + Math.round(rate / 100_000) / 10.0
-                        + " MB/s: about " + Math.round(bytes / rate) + " s");
+                : Optional.of(
+                        remainingBytes / 1_000_000 + " MB to copy at " + Math.round(bytesPerSecond / 100_000) / 10.0
+                                + " MB/s: about " + Math.round(remainingBytes / bytesPerSecond) + " s");
     }
 }

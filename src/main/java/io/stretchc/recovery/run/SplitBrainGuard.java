@@ -23,42 +23,49 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Checks at every observation what must hold whatever the next step is: there is one cluster, no two processes have the same name, and no server of a site that is called lost answers. A site that returns while others decide without it is the one case that silently loses acknowledged messages (2.10.27, 2.15.1).
+ * Checks in every snapshot, whatever the current step, that there is one cluster, that no two processes share a server
+ * name, and that no server of a site that was declared lost is reachable. A site that returns while the others form a
+ * quorum without it is the one case that loses acknowledged messages without any error (2.10.27, 2.15.1).
  */
 final class SplitBrainGuard {
-    /** Its name; servers outside any cluster report an empty one. */
-    private final String cluster;
+    /** The expected cluster name. A standalone server reports an empty one. */
+    private final String clusterName;
 
-    private final boolean alone;
-    private final SortedSet<ServerName> lost = new TreeSet<>();
-    private final SortedMap<ServerName, StepId> started = new TreeMap<>();
-    private final SortedMap<ServerName, StepId> removed = new TreeMap<>();
-    private final SortedSet<SiteName> sites = new TreeSet<>();
+    private final boolean isStandalone;
+    private final SortedSet<ServerName> lostServers = new TreeSet<>();
+    private final SortedMap<ServerName, StepId> startSteps = new TreeMap<>();
+    private final SortedMap<ServerName, StepId> removalSteps = new TreeMap<>();
+    private final SortedSet<SiteName> lostSites = new TreeSet<>();
 
     SplitBrainGuard(Plan plan, ClusterModel model) {
-        cluster = plan.cluster();
-        alone = model.lone();
+        clusterName = plan.cluster();
+        isStandalone = model.lone();
         for (Step step : plan.steps()) {
             Action action = step.action();
-            sites.addAll(action.lost());
-            Stream.ofNullable(action.starts()).forEach(s -> started.put(s, step.id()));
+            lostSites.addAll(action.lost());
+            Stream.ofNullable(action.starts()).forEach(s -> startSteps.put(s, step.id()));
             Stream.ofNullable(action.leavesMetaGroup())
                     .flatMap(p -> Stream.ofNullable(p.name()))
-                    .forEach(s -> removed.put(s, step.id()));
+                    .forEach(s -> removalSteps.put(s, step.id()));
         }
         model.all()
-                .filter(s -> s.role() != Role.STAND_IN && s.site() != null && sites.contains(s.site()))
-                .forEach(s -> lost.add(s.name()));
+                .filter(s -> s.role() != Role.STAND_IN && s.site() != null && lostSites.contains(s.site()))
+                .forEach(s -> lostServers.add(s.name()));
     }
 
-    void check(ClusterSnapshot seen, Progress progress) throws ApplyFailure {
-        Census census = Census.of(seen, null);
-        boolean ours =
-                seen.cluster().equals(cluster) || (alone && seen.cluster().isEmpty());
-        if (!ours || census.twoClusters()) {
+    void check(ClusterSnapshot snapshot, Progress progress) throws ApplyFailure {
+        checkSingleCluster(snapshot);
+        checkLostServersStayDown(snapshot, progress);
+    }
+
+    private void checkSingleCluster(ClusterSnapshot snapshot) throws ApplyFailure {
+        Census census = Census.of(snapshot, null);
+        boolean isExpectedCluster = snapshot.cluster().equals(clusterName)
+                || (isStandalone && snapshot.cluster().isEmpty());
+        if (!isExpectedCluster || census.twoClusters()) {
             throw ApplyFailure.refused("""
                     The servers that answer do not all belong to the cluster `%s`. Nothing more is done. Check the
-                    connection options with `stretchc status`.""", cluster);
+                    connection options with `stretchc status`.""", clusterName);
         }
         if (!census.doubles().isEmpty()) {
             throw ApplyFailure.refused("""
@@ -66,30 +73,39 @@ final class SplitBrainGuard {
                     run: `stretchc status` says which one, and on which host. If this plan started a stand-in, the
                     original in the lost site must not run beside it. Then run apply again.""", census.doubles());
         }
-        List<ServerName> back = seen.servers().stream()
+    }
+
+    private void checkLostServersStayDown(ClusterSnapshot snapshot, Progress progress) throws ApplyFailure {
+        List<ServerName> returned = snapshot.servers().stream()
                 .map(ServerState::name)
-                .filter(n -> lost.contains(n) && !(started.containsKey(n) && progress.called(started.get(n))))
+                .filter(server -> lostServers.contains(server) && !wasStartedByPlan(server, progress))
                 .toList();
-        if (back.isEmpty()) {
+        if (returned.isEmpty()) {
             return;
         }
-        String who = Messages.text("%s of the site %s, which was called lost,", back, sites)
-                + (back.size() == 1 ? " answers." : " answer.");
+        String cause = Messages.text("%s of the site %s, which was called lost,", returned, lostSites)
+                + (returned.size() == 1 ? " answers." : " answer.");
         if (!progress.anyCalled()) {
             throw ApplyFailure.refused("""
                     %s Nothing was done. If the site is back, nothing needs to be forced: see `stretchc status`. If it is to
-                    be given up, stop its servers first.""", who);
+                    be given up, stop its servers first.""", cause);
         }
-        List<ServerName> again = removed.entrySet().stream()
-                .filter(r -> progress.done(r.getValue()) && Peer.of(r.getKey()).listed(seen))
+        List<ServerName> rejoined = removalSteps.entrySet().stream()
+                .filter(r -> progress.done(r.getValue()) && Peer.of(r.getKey()).listed(snapshot))
                 .map(Map.Entry::getKey)
                 .toList();
-        String member = again.isEmpty()
+        String rejoinNote = rejoined.isEmpty()
                 ? ""
-                : " " + Messages.text("After its removal, %s became a member of the meta group again.", again);
+                : " " + Messages.text("After its removal, %s became a member of the meta group again.", rejoined);
         throw ApplyFailure.refused("""
                 %s%s Nothing more is done. If the site is to stay out, stop these servers and run apply again: it removes them
                 again where needed, and continues where it stopped. If the site is back for good, `stretchc status` shows
-                what comes next.""", who, member);
+                what comes next.""", cause, rejoinNote);
+    }
+
+    /** A stand-in that the plan starts has the name of a lost server. */
+    private boolean wasStartedByPlan(ServerName server, Progress progress) {
+        StepId start = startSteps.get(server);
+        return start != null && progress.called(start);
     }
 }

@@ -20,88 +20,95 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what changed since a plan was made, by comparing it with the plan that would be made now. Sequences and counts change all the time and are not compared; each step checks those that it depends on. Waits for streams are not compared either: under load a replica can be a message behind in one observation and current in the next, so that only one of the plans has the wait. A missing wait does no harm, since the end of every plan is verified. A step that somebody has done by hand since then is no difference either: {@code apply} sees that its result holds, and goes on.
+ * Finds what has changed since a plan was created, by comparing it with the plan that the planner would create now.
+ * These are not differences:
+ *
+ * <ul> <li>Sequences and message counts, which change constantly. Each step checks those that it depends on. <li>Waits
+ * for streams. Under load a replica can lag in one snapshot and be current in the next, so that only one of the plans
+ * has the wait. A missing wait does no harm, because every plan ends with a verification. <li>Steps that the operator
+ * has done manually since. {@code apply} finds their postconditions met. </ul>
  */
 public final class Staleness {
     private Staleness() {}
 
     /**
-     * Returns the differences, as sentences; none when the plan would be the same.
+     * Returns one sentence for each difference.
      *
-     * @param seen the snapshot from which the plan would be made now
+     * @param snapshot the snapshot from which {@code current} was created
      */
-    public static List<String> between(Plan approved, Plan now, ClusterSnapshot seen) {
-        var found = new ArrayList<String>();
-        if (!approved.topology().hash().equals(now.topology().hash())) {
-            found.add("the topology is not the one that the plan was made from");
+    public static List<String> findDifferences(Plan approved, Plan current, ClusterSnapshot snapshot) {
+        var differences = new ArrayList<String>();
+        if (!approved.topology().hash().equals(current.topology().hash())) {
+            differences.add("the topology is not the one that the plan was made from");
         }
-        if (!approved.version().equals(now.version())) {
-            found.add("the oldest nats-server that answers is now " + now.version() + " instead of "
+        if (!approved.version().equals(current.version())) {
+            differences.add("the oldest nats-server that answers is now " + current.version() + " instead of "
                     + approved.version());
         }
-        if (now.strategy().technique() != null
-                && now.strategy().technique() != approved.strategy().technique()) {
-            found.add("the quorum would be restored in another way: "
-                    + now.strategy().reason());
+        if (current.strategy().technique() != null
+                && current.strategy().technique() != approved.strategy().technique()) {
+            differences.add("the quorum would be restored in another way: "
+                    + current.strategy().reason());
         }
-        losses(approved, now, seen, found);
-        steps(approved, now, seen, found);
-        return found;
+        compareLosses(approved, current, snapshot, differences);
+        compareSteps(approved, current, snapshot, differences);
+        return differences;
     }
 
     /** Returns the steps of the approved plan that would now risk more than was approved, as sentences. */
-    public static List<String> greaterRisks(Plan approved, Plan now) {
-        Map<String, Step> before = byId(approved);
-        var found = new ArrayList<String>();
-        byId(now).forEach((id, step) -> {
+    public static List<String> findGreaterRisks(Plan approved, Plan current) {
+        Map<String, Step> before = stepsById(approved);
+        var differences = new ArrayList<String>();
+        stepsById(current).forEach((id, step) -> {
             Step old = before.get(id);
             if (old != null && old.action().equals(step.action()) && step.risk().compareTo(old.risk()) > 0) {
-                found.add("the step " + Messages.of(id) + " is now " + word(step) + " instead of " + word(old));
+                differences.add(
+                        "the step " + Messages.of(id) + " is now " + riskName(step) + " instead of " + riskName(old));
             }
         });
-        return found;
+        return differences;
     }
 
-    private static void losses(Plan approved, Plan now, ClusterSnapshot seen, List<String> found) {
-        Map<String, LossEntry> before = byStream(approved);
-        Map<String, LossEntry> after = byStream(now);
+    private static void compareLosses(Plan approved, Plan current, ClusterSnapshot snapshot, List<String> differences) {
+        Map<String, LossEntry> before = lossesByStream(approved);
+        Map<String, LossEntry> after = lossesByStream(current);
         after.forEach((stream, entry) -> {
             LossEntry old = before.get(stream);
             if (old == null) {
-                found.add("the stream " + Messages.of(stream) + " is affected by the loss now");
+                differences.add("the stream " + Messages.of(stream) + " is affected by the loss now");
             } else if (old.fate() != entry.fate()
                     || !new TreeSet<>(old.survivors()).equals(new TreeSet<>(entry.survivors()))) {
-                found.add("the stream " + Messages.of(stream) + " has its copies now on "
+                differences.add("the stream " + Messages.of(stream) + " has its copies now on "
                         + Messages.all(entry.survivors()) + " instead of " + Messages.all(old.survivors()));
             }
         });
         before.keySet().stream()
                 .filter(s -> !after.containsKey(s))
-                // without a copy, a stream is listed only while a server claims to be leader, even one that lost its
-                // followers
-                .filter(s -> !Objects.requireNonNull(before.get(s)).survivors().isEmpty() && !moved(approved, s, seen))
-                .forEach(s -> found.add("the stream " + Messages.of(s) + " is no longer affected by the loss"));
+                // A stream without a replica is listed only while some server still claims to be the meta leader.
+                .filter(s -> !Objects.requireNonNull(before.get(s)).survivors().isEmpty()
+                        && !wasMovedManually(approved, s, snapshot))
+                .forEach(s -> differences.add("the stream " + Messages.of(s) + " is no longer affected by the loss"));
     }
 
-    /** Returns whether the steps that change a stream were done by hand. */
-    private static boolean moved(Plan approved, String stream, ClusterSnapshot seen) {
+    /** Returns whether the operator has manually done all steps that change a stream. */
+    private static boolean wasMovedManually(Plan approved, String stream, ClusterSnapshot snapshot) {
         List<Step> steps = approved.steps().stream()
                 .filter(s -> !s.action().is(WAITS))
                 .filter(s -> Optional.ofNullable(s.action().stream())
                         .filter(id -> stream.equals(id.account() + "/" + id.name()))
                         .isPresent())
                 .toList();
-        return !steps.isEmpty() && steps.stream().allMatch(s -> done(s, seen));
+        return !steps.isEmpty() && steps.stream().allMatch(s -> isAlreadyDone(s, snapshot));
     }
 
-    /** Returns whether the result of a step holds; copies of stores change nothing, so they may be made in any case. */
-    private static boolean done(@Nullable Step step, ClusterSnapshot seen) {
+    /** Returns whether a step's postconditions hold. Copying stores changes nothing, so it never makes a plan stale. */
+    private static boolean isAlreadyDone(@Nullable Step step, ClusterSnapshot snapshot) {
         return step != null
                 && (!step.action().copies().isEmpty()
-                        || (!step.after().isEmpty() && step.after().stream().allMatch(c -> c.holds(seen))));
+                        || (!step.after().isEmpty() && step.after().stream().allMatch(c -> c.holds(snapshot))));
     }
 
-    private static Map<String, LossEntry> byStream(Plan plan) {
+    private static Map<String, LossEntry> lossesByStream(Plan plan) {
         var losses = new LinkedHashMap<String, LossEntry>();
         plan.losses().stream()
                 .filter(l -> !l.fate().weaker() && l.deleted() == null)
@@ -109,53 +116,55 @@ public final class Staleness {
         return losses;
     }
 
-    private static void steps(Plan approved, Plan now, ClusterSnapshot seen, List<String> found) {
-        Map<String, Step> before = byId(approved);
-        Map<String, Step> after = byId(now);
+    private static void compareSteps(Plan approved, Plan current, ClusterSnapshot snapshot, List<String> differences) {
+        Map<String, Step> before = stepsById(approved);
+        Map<String, Step> after = stepsById(current);
         after.forEach((id, step) -> {
             Step old = before.get(id);
             if (RecordedValues.isEdit(step)) {
-                compareEdits(old, step, found);
+                compareEdits(old, step, differences);
             } else if (old == null) {
-                found.add("there is a new step, " + Messages.of(id));
+                differences.add("there is a new step, " + Messages.of(id));
             } else if (!old.action().equals(step.action())) {
-                found.add("the step " + Messages.of(id) + " does something else");
+                differences.add("the step " + Messages.of(id) + " does something else");
             } else if (old.risk() != step.risk()) {
-                found.add("the step " + Messages.of(id) + " is now " + word(step) + " instead of " + word(old));
+                differences.add(
+                        "the step " + Messages.of(id) + " is now " + riskName(step) + " instead of " + riskName(old));
             }
         });
         before.keySet().stream()
                 .filter(id -> !after.containsKey(id))
-                .filter(id -> !done(before.get(id), seen))
-                .forEach(id -> found.add("the step " + Messages.of(id) + " is gone"));
-        if (found.isEmpty()) {
+                .filter(id -> !isAlreadyDone(before.get(id), snapshot))
+                .forEach(id -> differences.add("the step " + Messages.of(id) + " is gone"));
+        if (differences.isEmpty()) {
             var order = before.keySet().stream().filter(after::containsKey).iterator();
             after.keySet().stream()
                     .filter(id -> !id.equals(order.next()))
                     .findFirst()
-                    .ifPresent(id -> found.add("the step " + Messages.of(id) + " now comes before others"));
+                    .ifPresent(id -> differences.add("the step " + Messages.of(id) + " now comes before others"));
         }
     }
 
     /** An edit that has less to do than the approved one is not stale: some of its values are at their target already. */
-    private static void compareEdits(@Nullable Step approved, Step now, List<String> found) {
-        List<String> unplanned = RecordedValues.unapproved(now, approved).stream()
+    private static void compareEdits(@Nullable Step approved, Step current, List<String> differences) {
+        List<String> unplanned = RecordedValues.unapproved(current, approved).stream()
                 .map(StreamSettingChange::describeOldValue)
                 .toList();
         if (!unplanned.isEmpty()) {
-            String stream = Objects.requireNonNull(now.action().stream()).path();
-            found.add("in the stream " + Messages.of(stream) + ", " + String.join(", ", unplanned)
+            String stream = Objects.requireNonNull(current.action().stream()).path();
+            differences.add("in the stream " + Messages.of(stream) + ", " + String.join(", ", unplanned)
                     + ", which the plan does not expect");
-        } else if (approved != null && now.risk().compareTo(approved.risk()) > 0) {
-            found.add("the step " + Messages.of(now.id()) + " is now " + word(now) + " instead of " + word(approved));
+        } else if (approved != null && current.risk().compareTo(approved.risk()) > 0) {
+            differences.add("the step " + Messages.of(current.id()) + " is now " + riskName(current) + " instead of "
+                    + riskName(approved));
         }
     }
 
-    private static String word(Step step) {
+    private static String riskName(Step step) {
         return step.risk().name().toLowerCase(Locale.ROOT);
     }
 
-    private static Map<String, Step> byId(Plan plan) {
+    private static Map<String, Step> stepsById(Plan plan) {
         var steps = new LinkedHashMap<String, Step>();
         plan.steps().stream()
                 .filter(s -> s.action().stream() == null || !s.action().is(WAITS))

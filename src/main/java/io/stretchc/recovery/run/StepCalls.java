@@ -45,7 +45,7 @@ final class StepCalls {
         this.run = run;
         this.step = step;
         boolean unclear = run.progress.called(step.id()) && step.action().is(CREATES);
-        this.next = run.pace().nanos() + (unclear ? SETTLING : 0);
+        this.next = run.clock().nanos() + (unclear ? SETTLING : 0);
     }
 
     /** Returns whether any call was made in this run. */
@@ -72,7 +72,7 @@ final class StepCalls {
      * with slow looks, each step-down would otherwise depose the leader that the one before brought (2.9.10).
      */
     boolean due() {
-        return reply == null && next <= (last == null ? run.pace().nanos() : run.lookedAt);
+        return reply == null && next <= (last == null ? run.clock().nanos() : run.lastObservationStartNanos);
     }
 
     /** The last answer, or the reason why there was none; empty before the first. */
@@ -87,13 +87,13 @@ final class StepCalls {
 
     /** Makes a call; when it repeats the last one, the journal has it already. */
     void make(Call call) throws RecorderFault {
-        long decided = run.pace().nanos();
+        long decided = run.clock().nanos();
         if (last == null || !call.detail().equals(last.detail())) {
-            run.write(new Entry.Call(run.pace().now(), step.id(), call.detail()));
+            run.write(new Entry.Call(run.clock().now(), step.id(), call.detail()));
         }
         good = false;
         last = call;
-        reply = run.make(call, decided);
+        reply = run.submit(call, decided);
     }
 
     /** Handles the answer to a call that has returned. */
@@ -104,14 +104,14 @@ final class StepCalls {
         Call.Reply answer = reply(reply);
         if (!answer.text().equals(lastAnswer)) {
             lastAnswer = answer.text();
-            run.write(new Entry.Reply(run.pace().now(), step.id(), answer.text()));
+            run.write(new Entry.Reply(run.clock().now(), step.id(), answer.text()));
         }
         reply = null;
         good = answer.good();
         if (answer.refusal()) {
             throw ApplyFailure.refused("%s", answer.text());
         }
-        next = run.pace().nanos() + pause(last, answer);
+        next = run.clock().nanos() + pause(last, answer);
         if (good) {
             run.answered(step, answer.text());
         } else if (!answer.passing() && (step.action().is(NEEDS_DRIVER) || fatal >= MOST_FATAL)) {

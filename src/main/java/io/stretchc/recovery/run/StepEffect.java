@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * The lasting change that a step makes to one server or stream. It stays observable until a later step of the same plan
- * overwrites it. Health and leadership are no effects: they change by themselves.
+ * overwrites it. Health and leadership are not effects: they change by themselves.
  *
  * @param subject what the step changes; a later effect with the same subject overwrites this one
  * @param conditions the postconditions that describe the change
@@ -53,21 +53,21 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
     }
 
     /** Returns whether the cluster shows this effect. */
-    boolean isVisible(ClusterSnapshot seen, MembershipView servers, EndCheck configurations) {
+    boolean isVisible(ClusterSnapshot snapshot, MembershipView servers, EndCheck configurations) {
         StreamId stream = step.action().stream();
-        if (stream != null && stream.in(seen).filter(this::hasNewSettings).isEmpty()) {
+        if (stream != null && stream.in(snapshot).filter(this::hasNewSettings).isEmpty()) {
             return false;
         }
         ServerName started = step.action().starts();
-        if (started != null && runsAsStandIn(started, servers) != isAboutStandIn()) {
+        if (started != null && isRunningAsStandIn(started, servers) != isAboutStandIn()) {
             return false;
         }
         ServerName configured =
                 step.action().is(Trait.CONFIGURES) ? step.action().server() : null;
-        if (configured != null && configurations.unlike(configured, seen).isPresent()) {
+        if (configured != null && configurations.unlike(configured, snapshot).isPresent()) {
             return false;
         }
-        return conditions.stream().allMatch(condition -> condition.holds(seen));
+        return conditions.stream().allMatch(condition -> condition.holds(snapshot));
     }
 
     private boolean hasNewSettings(StreamState stream) {
@@ -81,7 +81,7 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
         return step.action().role() == Role.STAND_IN;
     }
 
-    private static boolean runsAsStandIn(ServerName name, MembershipView servers) {
+    private static boolean isRunningAsStandIn(ServerName name, MembershipView servers) {
         return servers.server(name)
                 .filter(server -> servers.has(server, model -> model.role() == Role.STAND_IN))
                 .isPresent();

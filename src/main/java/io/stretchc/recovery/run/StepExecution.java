@@ -74,35 +74,36 @@ final class StepExecution {
     private StepExecution(ApplySession run, Step step) {
         this.run = run;
         this.step = step;
-        this.after = new ArrayList<>(step.action().is(COUNTS_SERVERS) ? run.allowing(step.after()) : step.after());
+        this.after =
+                new ArrayList<>(step.action().is(COUNTS_SERVERS) ? run.adjustPreflight(step.after()) : step.after());
         this.calledBefore = run.progress.called(step.id());
         this.sentBefore = run.progress.sending(step.id());
         this.calls = new StepCalls(run, step);
         this.consumerCalls = new StepCalls(run, step);
         this.given = new ReloadVerifier(run, step.action());
-        this.begun = run.pace().nanos();
-        this.lasting = new ConditionTimer(run.pace());
+        this.begun = run.clock().nanos();
+        this.lasting = new ConditionTimer(run.clock());
         this.repairs = new Repairs(run, step, calls, lasting);
     }
 
     /** Begins a step. */
     static StepExecution begin(ApplySession run, Step step) throws RecorderFault {
         var execution = new StepExecution(run, step);
-        run.write(new Entry.Begin(run.pace().now(), step.id()));
+        run.write(new Entry.Begin(run.clock().now(), step.id()));
         return execution;
     }
 
     /** Advances the step after an observation; returns whether it is done. */
     boolean advance(ClusterSnapshot seen, @Nullable ClusterSnapshot earlier) throws ApplyFailure, RecorderFault {
         calls.collect();
-        if (step.action().stream() != null && run.deleted.contains(step.action().stream())) {
+        if (step.action().stream() != null && run.deletedStreams.contains(step.action().stream())) {
             return done(How.DELETED);
         }
         if (!observed && !calledBefore) {
             given.restartProof(seen).filter(proof -> !after.contains(proof)).ifPresent(after::add);
         }
         observed = true;
-        boolean former = given.isFormer(seen);
+        boolean former = given.runsOldConfiguration(seen);
         boolean repairing =
                 step.action().awaitedReplicas() > 0 && run.consumerRepairs.isPending(step.action().stream());
         if (!after.isEmpty()
@@ -113,8 +114,8 @@ final class StepExecution {
             if (!consumersRestored()) {
                 return false;
             }
-            if (given.remark().isPresent()) {
-                run.note(step, given.remark().get());
+            if (given.describeRemainingDifference().isPresent()) {
+                run.note(step, given.describeRemainingDifference().get());
             }
             return done(
                     calls.made() || calledBefore ? How.CALLED : step.action().is(WAITS) ? How.SEEN : How.HELD);
@@ -131,10 +132,10 @@ final class StepExecution {
                 calls.make(call.get());
             }
         }
-        repairs.look(run.calls(seen, this::sending), seen, calls.made() ? List.of() : unmet(step.before(), seen));
-        run.deleted.ask(open(seen), seen);
-        long waited = run.pace().nanos() - begun;
-        List<ServerName> removed = waited > IN_VAIN ? run.removedByOthers(seen) : List.of();
+        repairs.look(run.actionCalls(seen, this::sending), seen, calls.made() ? List.of() : unmet(step.before(), seen));
+        run.deletedStreams.detect(open(seen), seen);
+        long waited = run.clock().nanos() - begun;
+        List<ServerName> removed = waited > IN_VAIN ? run.findServersRemovedByOthers(seen) : List.of();
         if (!removed.isEmpty()) {
             throw ApplyFailure.stopped("""
                     Step `%s` waits in vain. The plan relies on %s, but there is no answer from [it, and it is|them,
@@ -143,11 +144,11 @@ final class StepExecution {
         }
         endWaitInVain(seen);
         endWaitForBystanders(seen);
-        copying.look(
+        copying.observe(
                 seen,
                 id -> Stream.concat(step.before().stream(), after.stream())
                         .anyMatch(c -> c.concerns(id) && !c.holds(seen)),
-                run.pace().nanos());
+                run.clock().nanos());
         if (left().isZero() && !isCopyingStores()) {
             throw ApplyFailure.stopped("%s", late(seen));
         }
@@ -155,14 +156,7 @@ final class StepExecution {
     }
 
     private Optional<Call> call(Action action, ClusterSnapshot seen) {
-        ServerName started = action.starts();
-        if (action.needsEmptyStore() && started != null && seen.server(started).isPresent()) {
-            // an interrupted run has started it, and the driver would take its store away
-            String name = Messages.of(started);
-            return Optional.of(
-                    new Call("start " + name, step.within(), () -> Call.Reply.good(name + " is running already.")));
-        }
-        return action.accept(run.calls(seen, this::sending));
+        return action.accept(run.actionCalls(seen, this::sending));
     }
 
     /**
@@ -203,14 +197,16 @@ final class StepExecution {
         Optional<String> reason = lackingLeader(seen)
                 .or(() -> copyLost(seen))
                 .or(() -> unchanged(seen).map(u -> u + " Then run apply again: it continues with this step."));
-        if (lasting.lasts("in vain", reason.isPresent(), SETTLING)) {
+        if (lasting.hasLasted("in vain", reason.isPresent(), SETTLING)) {
             throw ApplyFailure.stopped("Step `%s` cannot be completed. %s", step.id(), reason.orElseThrow());
         }
     }
 
     /** A server that read its former file again gets no new settings by waiting. */
     private Optional<String> unchanged(ClusterSnapshot seen) {
-        return given.isFormer(seen) || !unmet(after, seen).isEmpty() ? given.inVain() : Optional.empty();
+        return given.runsOldConfiguration(seen) || !unmet(after, seen).isEmpty()
+                ? given.describeIneffectiveReload()
+                : Optional.empty();
     }
 
     /** Ends a wait for servers that were there when the step began, and that it neither stops nor starts: they need a person. */
@@ -220,7 +216,7 @@ final class StepExecution {
                 .filter(n -> seen.server(n).isEmpty() && !n.equals(step.action().restarts()))
                 .distinct()
                 .toList();
-        if (lasting.lasts("silent", !silent.isEmpty(), STILL)) {
+        if (lasting.hasLasted("silent", !silent.isEmpty(), STILL)) {
             throw ApplyFailure.stopped("""
                     Step `%s` waits for %s, which ran when the step began and [does|do] not answer any more. When [it
                     runs|they run] again, run apply again: it continues with this step. Otherwise, `stretchc status`
@@ -286,7 +282,7 @@ final class StepExecution {
         }
         try {
             List<String> unseen = run.unplannedLosses.check(seen);
-            if (!unseen.isEmpty() && run.pace().nanos() - begun < LISTING) {
+            if (!unseen.isEmpty() && run.clock().nanos() - begun < LISTING) {
                 return false; // the first answers of a leader may be late
             }
             for (String account : unseen) {
@@ -331,36 +327,37 @@ final class StepExecution {
                 run.setup.judge().broken(seen, earlier, step.action().site());
         if (!broken.equals(brokenAtEnd)) {
             brokenAtEnd = broken;
-            changedAt = run.pace().nanos();
+            changedAt = run.clock().nanos();
         }
-        boolean late = run.pace().nanos() - begun > step.within().toNanos()
-                || run.pace().nanos() - changedAt > UNCHANGED;
+        boolean late = run.clock().nanos() - begun > step.within().toNanos()
+                || run.clock().nanos() - changedAt > UNCHANGED;
         if (!broken.isEmpty() && !late) {
             return false;
         }
-        run.broken.addAll(broken);
-        for (String back : run.unplannedLosses.cameBack(seen)) {
+        run.brokenInvariants.addAll(broken);
+        for (String back : run.unplannedLosses.describeEmptyRecreations(seen)) {
             run.note(step, back);
         }
         return done(How.SEEN);
     }
 
     private boolean done(How how) throws RecorderFault {
-        long millis = (run.pace().nanos() - begun) / 1_000_000;
-        run.write(new Entry.Done(run.pace().now(), step.id(), millis, how));
-        run.told(step, millis, how);
+        long millis = (run.clock().nanos() - begun) / 1_000_000;
+        run.write(new Entry.Done(run.clock().now(), step.id(), millis, how));
+        run.reportDone(step, millis, how);
         return true;
     }
 
     /** Runs on the thread of the call: the entry is on disk before anything is sent. */
     private void sending() throws RecorderFault {
-        run.announce(new Entry.Send(run.pace().now(), step.id()));
+        run.writeFromCallThread(new Entry.Send(run.clock().now(), step.id()));
         sending = true;
     }
 
     /** The time that is left to the step; it begins anew whenever a replica has got messages that it lacked. */
     private Duration left() {
-        Duration left = patience().minusNanos(run.pace().nanos() - Math.max(repairs.movedAt(), copying.movedAt()));
+        Duration left =
+                patience().minusNanos(run.clock().nanos() - Math.max(repairs.movedAt(), copying.lastProgressNanos()));
         return left.isNegative() ? Duration.ZERO : left;
     }
 
@@ -378,12 +375,12 @@ final class StepExecution {
         if (isCopyingStores()) {
             return "copying";
         }
-        return copying.outlook()
+        return copying.describeRemaining()
                 .orElseGet(() -> left().toSeconds() + " s left of " + patience().toSeconds() + " s");
     }
 
     private List<Condition> unmet(List<Condition> conditions, ClusterSnapshot seen) {
-        return run.deleted.without(conditions).stream()
+        return run.deletedStreams.excludeFrom(conditions).stream()
                 .filter(c -> !c.holds(seen))
                 .toList();
     }
@@ -409,7 +406,7 @@ final class StepExecution {
     /** Why a server that was started may not be a member yet, and until when: any removal was before this step. */
     private String refused(ClusterSnapshot seen) {
         ServerName started = step.action().starts();
-        long left = REFUSED - (run.pace().nanos() - begun);
+        long left = REFUSED - (run.clock().nanos() - begun);
         return started == null
                         || left < 0
                         || seen.server(started).isEmpty()
@@ -417,7 +414,7 @@ final class StepExecution {
                         || !ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(run.plan().version())
                 ? ""
                 : "; if it was removed before, nats-server refuses its name for five minutes, until "
-                        + run.pace().now().plusNanos(left).truncatedTo(ChronoUnit.SECONDS) + " at the latest";
+                        + run.clock().now().plusNanos(left).truncatedTo(ChronoUnit.SECONDS) + " at the latest";
     }
 
     /** What the step waits for: the conditions before it, or else those after it. */
@@ -430,7 +427,7 @@ final class StepExecution {
         List<Condition> before = unmet(step.before(), seen);
         boolean never = !calls.made() && !before.isEmpty();
         return "Step " + Messages.of(step.id()) + " was not done within "
-                + (run.pace().nanos() - begun) / 1_000_000_000 + " s: "
+                + (run.clock().nanos() - begun) / 1_000_000_000 + " s: "
                 + (never ? "before this step, it must hold that " : "it was not observed that ")
                 + sentences(never ? before : unmet(after, seen), seen) + "."
                 + missing(seen)
@@ -454,7 +451,9 @@ final class StepExecution {
     private List<ServerName> away(ClusterSnapshot seen) {
         return step.action().is(COUNTS_SERVERS)
                 ? List.of()
-                : run.countedOn().stream().filter(s -> seen.server(s).isEmpty()).toList();
+                : run.requiredServers().stream()
+                        .filter(s -> seen.server(s).isEmpty())
+                        .toList();
     }
 
     private String missing(ClusterSnapshot seen) {

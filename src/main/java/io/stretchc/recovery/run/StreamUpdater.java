@@ -1,7 +1,6 @@
 package io.stretchc.recovery.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -12,6 +11,7 @@ import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.run.Call.Reply;
+import io.stretchc.recovery.run.JetStreamApi.Response;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
 import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
 import io.stretchc.recovery.steps.StreamId;
@@ -19,50 +19,58 @@ import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
  * Sends {@code STREAM.UPDATE}. That request replaces the whole configuration, so each one is built from the configuration
  * that the server has at that moment, and changes only the values of its step.
  *
- * @param seen the observation on which the step acts
+ * @param snapshot the snapshot on which the step acts
  */
-record StreamUpdater(JetStreamAnswers answers, ClusterSnapshot seen) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
-    private static final Duration RETRY = Duration.ofSeconds(1);
+record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
+    private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     /** What a call does with the current configuration. */
     private interface Update {
         Reply apply(String config) throws QueryFault;
     }
 
-    /** The call that makes one change to the current configuration; empty if the stream is not in the observation. */
+    /** Creates the call that makes one change to the current configuration; empty if the snapshot lacks the stream. */
     Optional<Call> update(StreamId stream, String description, UnaryOperator<String> change) {
-        return call(
-                stream,
-                description,
-                config -> JetStreamAnswers.reply(JetStreamAnswers.fault(send(stream, change.apply(config)), TIMEOUT)));
+        return update(stream, description, change, response -> {});
     }
 
-    /** The call of an edit step. It refuses if a value is neither the old nor the new one of the plan. */
+    /** Creates an update that also passes the server's response to a listener, on the thread of the call. */
+    Optional<Call> update(
+            StreamId stream, String description, UnaryOperator<String> change, Consumer<Response> listener) {
+        return updateCall(stream, description, config -> {
+            Response response = send(stream, change.apply(config));
+            listener.accept(response);
+            return response.toReply();
+        });
+    }
+
+    /** Creates the call of an edit step. It refuses if a setting has neither the plan's old value nor its new one. */
     Optional<Call> edit(EditStream action, StreamSpec declared) {
-        return call(action.stream(), String.join(" ", action.settings()), config -> {
+        return updateCall(action.stream(), String.join(" ", action.settings()), config -> {
             List<String> conflicts = action.conflictsIn(config);
             if (!conflicts.isEmpty()) {
                 return Reply.refused("The plan is stale, and the stream was not updated: "
                         + String.join("; ", conflicts) + ". Create a new plan with `stretchc plan`.");
             }
-            List<StreamSettingChange> pending = changes(action, declared, config).stream()
+            List<StreamSettingChange> pending = changesOf(action, declared, config).stream()
                     .filter(change -> !change.isAppliedIn(config))
                     .toList();
             return pending.isEmpty()
                     ? Reply.good("the stream has these values already")
-                    : verified(send(action.stream(), StreamEdit.apply(config, pending)), pending);
+                    : verifyUpdate(send(action.stream(), StreamEdit.apply(config, pending)), pending);
         });
     }
 
-    /** Plans of older releases name only the fields, and take the values from the topology. */
-    private static List<StreamSettingChange> changes(EditStream action, StreamSpec declared, String config) {
+    /** Plans of older stretchc versions name only the fields, and take the values from the topology. */
+    private static List<StreamSettingChange> changesOf(EditStream action, StreamSpec declared, String config) {
         if (!action.changes().isEmpty()) {
             return action.changes();
         }
@@ -73,12 +81,11 @@ record StreamUpdater(JetStreamAnswers answers, ClusterSnapshot seen) {
                 .toList();
     }
 
-    /** A server can answer without an error and keep a value all the same. */
-    private static Reply verified(ClusterQuery.Reply response, List<StreamSettingChange> changes) {
-        Optional<String> fault = JetStreamAnswers.fault(response, TIMEOUT);
-        JsonNode config = response.tree().path("config");
-        if (fault.isPresent() || !config.isObject()) {
-            return JetStreamAnswers.reply(fault);
+    /** Checks the configuration in the response: a server can report success and still keep an old value. */
+    private static Reply verifyUpdate(Response response, List<StreamSettingChange> changes) {
+        JsonNode config = response.reply().tree().path("config");
+        if (!response.isSuccess() || !config.isObject()) {
+            return response.toReply();
         }
         String updated = JsonText.line(config);
         List<String> unchanged = changes.stream()
@@ -91,36 +98,39 @@ record StreamUpdater(JetStreamAnswers answers, ClusterSnapshot seen) {
                         "The server answered without an error, but did not change " + Messages.all(unchanged) + ".");
     }
 
-    private Optional<Call> call(StreamId id, String description, Update update) {
-        return id.in(seen)
+    private Optional<Call> updateCall(StreamId id, String description, Update update) {
+        return id.in(snapshot)
                 .map(stream -> new Call(
-                        subject("UPDATE", id) + " " + description, RETRY, () -> withCurrentConfig(stream, update)));
+                        subject("UPDATE", id) + " " + description,
+                        RETRY_INTERVAL,
+                        () -> withCurrentConfig(stream, update)));
     }
 
     /**
-     * Asks the leader of the stream: the observation may be older than the update of the previous step. Without a leader that
-     * answers, a degraded stream must still be recoverable, from the configuration that its replicas have just reported.
+     * Reads the configuration from the stream's leader, because the snapshot may predate the previous step's update. A
+     * degraded stream whose leader does not respond must still be recoverable, so it falls back on the configuration
+     * that its replicas reported in the snapshot.
      */
     private Reply withCurrentConfig(StreamState stream, Update update) throws QueryFault {
         StreamId id = StreamId.of(stream);
         int members = stream.members().size();
-        if (!new StreamCurrent(id, Quorum.of(members), 0).holds(seen, stream)) {
+        if (!new StreamCurrent(id, Quorum.of(members), 0).holds(snapshot, stream)) {
             return update.apply(stream.config().json());
         }
-        ClusterQuery.Reply info = answers.in(id.account()).ask(subject("INFO", id), "", JetStreamAnswers.LIMIT);
-        JsonNode config = info.tree().path("config");
+        Response info = api.request(id.account(), subject("INFO", id), "");
+        JsonNode config = info.reply().tree().path("config");
         if (config.isObject()) {
             return update.apply(JsonText.line(config));
         }
-        if (!new StreamCurrent(id, members, 0).holds(seen, stream)) {
+        if (!new StreamCurrent(id, members, 0).holds(snapshot, stream)) {
             return update.apply(stream.config().json());
         }
-        String cause = JetStreamAnswers.fault(info, JetStreamAnswers.LIMIT).orElse("the answer has none");
-        return Reply.passing("the current configuration could not be read: " + JetStreamAnswers.brief(cause));
+        String cause = info.error().map(JetStreamApi::describe).orElse("the answer has none");
+        return Reply.passing("the current configuration could not be read: " + cause);
     }
 
-    private ClusterQuery.Reply send(StreamId stream, String config) throws QueryFault {
-        return answers.in(stream.account()).ask(subject("UPDATE", stream), config, TIMEOUT);
+    private Response send(StreamId stream, String config) throws QueryFault {
+        return api.request(stream.account(), subject("UPDATE", stream), config, UPDATE_TIMEOUT);
     }
 
     private static String subject(String operation, StreamId stream) {

@@ -17,13 +17,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Streams with no copy left that a plan did not know about: only a meta leader lists them, and most recovery plans are made while there is none. Removals give such streams up, and bring them back empty where other servers match (2.9.10, 2.10.27, 2.15.1), so before the first removal the loss report must name them.
+ * Detects lost streams that the plan does not know about. Only a meta leader lists a stream without a reachable
+ * replica, and most recovery plans are created while there is no leader. Removing its servers abandons such a stream,
+ * and recreates it empty if other servers match its placement (2.9.10, 2.10.27, 2.15.1). So before the first removal,
+ * the plan's loss report must name every one of them.
  */
 final class UnplannedLosses {
     private final Plan plan;
     private final Cluster cluster;
     private final Set<StreamId> reported = new HashSet<>();
-    private boolean looked;
+    private boolean checked;
 
     UnplannedLosses(Plan plan, Cluster cluster) {
         this.plan = plan;
@@ -32,72 +35,76 @@ final class UnplannedLosses {
     }
 
     /**
-     * Stops a recovery that would give up a stream without approval; observes only once.
+     * Refuses a recovery that would abandon a stream without approval. A complete check is not repeated.
      *
-     * @return what could not be observed; empty when everything was
+     * @return one sentence for each account whose streams could not be listed
      */
-    List<String> check(ClusterSnapshot seen) throws ApplyFailure, QueryFault {
-        if (looked || !plan.scenario().recovers()) {
+    List<String> check(ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
+        if (checked || !plan.scenario().recovers()) {
             return List.of();
         }
         Cluster.Unheld unheld = cluster.unheld();
-        List<String> others = Stream.concat(
-                        unheld.streams().stream(), seen.streams().stream().filter(s -> cut(seen, s)))
+        List<String> unreported = Stream.concat(
+                        unheld.streams().stream(), snapshot.streams().stream().filter(s -> hasLostQuorum(snapshot, s)))
                 .filter(s -> !reported.contains(StreamId.of(s)))
                 .map(s -> s.account() + "/" + s.name())
                 .distinct()
                 .sorted()
                 .toList();
-        looked = unheld.unseen().isEmpty();
-        if (!others.isEmpty()) {
+        checked = unheld.unseen().isEmpty();
+        if (!unreported.isEmpty()) {
             throw ApplyFailure.refused("""
                     %s [stream has|streams have] no copy, or too few, on the servers that answer, and [is|are] not in the loss
                     report of this plan, since no leader listed [it|them] when the plan was made: %s. No server is removed, since
                     that would give [it|them] up. Make a new plan: its loss report has [it|them], with a backup where there is
-                    one, and it continues from here.""", others.size(), others);
+                    one, and it continues from here.""", unreported.size(), unreported);
         }
         return unheld.unseen();
     }
 
-    /** Returns whether most members of the stream do not answer. A survivor that came back empty takes part in its streams again as soon as there is a leader, with nothing in them (2.10.27). */
-    private static boolean cut(ClusterSnapshot seen, StreamState stream) {
-        long alive = stream.members().stream()
-                .filter(m -> seen.members().stream().anyMatch(s -> s.peer().equals(m.peer())))
+    /**
+     * Returns whether the stream has no leader and too few reachable peers to elect one. Having a replica is not
+     * enough: a server that came back empty rejoins its streams, without messages, as soon as there is a meta leader
+     * (2.10.27).
+     */
+    private static boolean hasLostQuorum(ClusterSnapshot snapshot, StreamState stream) {
+        long reachable = stream.members().stream()
+                .filter(m -> snapshot.members().stream().anyMatch(s -> s.peer().equals(m.peer())))
                 .count();
         return stream.now().leader() == null
-                && alive < Quorum.of(Math.max(1, stream.members().size()));
+                && reachable < Quorum.of(Math.max(1, stream.members().size()));
     }
 
     /**
-     * The streams that had no copy left, that no step created anew, and that exist: they came back empty, unless their site
-     * returned with its data. So did those that only a meta leader lists, and whose members all began anew as stand-ins.
+     * Describes the streams that lost all replicas and exist again although no step recreated them. They are empty,
+     * unless their site returned with its stores. This includes unlisted streams whose peers are all stand-ins now.
      */
-    List<String> cameBack(ClusterSnapshot now) {
+    List<String> describeEmptyRecreations(ClusterSnapshot snapshot) {
         if (plan.scenario().keepStores()) {
             return List.of();
         }
-        var gone = new HashSet<StreamId>();
-        plan.losses().stream().filter(l -> l.fate().gone()).forEach(l -> gone.add(l.id()));
+        var withoutReplica = new HashSet<StreamId>();
+        plan.losses().stream().filter(l -> l.fate().gone()).forEach(l -> withoutReplica.add(l.id()));
         List<String> standIns = plan.steps().stream()
                 .filter(s -> s.action().is(EXCLUDES_RETURN))
                 .flatMap(s -> Stream.ofNullable(s.action().starts()))
                 .map(ServerName::peerId)
                 .toList();
-        now.streams().stream()
+        snapshot.streams().stream()
                 .filter(s -> !s.members().isEmpty() && s.members().stream().allMatch(m -> standIns.contains(m.peer())))
-                .forEach(s -> gone.add(StreamId.of(s)));
+                .forEach(s -> withoutReplica.add(StreamId.of(s)));
         plan.steps().forEach(s -> {
             StreamId stream = s.action().stream();
             if (stream != null && s.action().is(MAKES_ANEW)) {
-                gone.remove(stream);
+                withoutReplica.remove(stream);
             }
         });
-        List<String> back = now.streams().stream()
-                .filter(s -> !cut(now, s) && gone.contains(StreamId.of(s)))
+        List<String> recreated = snapshot.streams().stream()
+                .filter(s -> !hasLostQuorum(snapshot, s) && withoutReplica.contains(StreamId.of(s)))
                 .map(s -> s.account() + "/" + s.name())
                 .toList();
-        return back.isEmpty() ? List.of() : List.of(Messages.text("""
+        return recreated.isEmpty() ? List.of() : List.of(Messages.text("""
                 %s had no copy left. [It exists|They exist] again and [accepts|accept] writes, but all old messages are gone, unless you
-                restored them. `stretchc restore-stream` brings them back from a backup""", back));
+                restored them. `stretchc restore-stream` brings them back from a backup""", recreated));
     }
 }

@@ -1,3 +1,16 @@
-/** Carries out plans on a live cluster: observes before each step, makes a call, and observes until its result shows. */
+/**
+ * Applies plans to a live cluster. Start with {@link io.stretchc.recovery.run.Engine}, which lists the algorithm.
+ *
+ * <ul>
+ *   <li>Execution: {@code StepExecution} is the state machine of a step, {@code StepWatchdog} ends its waits, and
+ *       {@code CallTracker} journals and retries its calls.
+ *   <li>Calls: {@code ActionCalls} maps actions to JetStream requests and driver operations.
+ *   <li>Repairs: {@code RepairRule} states their contract.
+ *   <li>Guards during a run: {@code SplitBrainGuard}, {@code UnplannedLosses}, {@code ReloadVerifier}.
+ *   <li>Checks before a run: {@code Staleness}, {@code StreamSettingConflicts}, {@code ObservedProgress}.
+ *   <li>Interfaces that the caller implements: {@code Cluster}, {@code Driver}, {@code Recorder}, {@code Clock},
+ *       {@code EndCheck}, {@code ProgressListener}.
+ * </ul>
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.recovery.run;

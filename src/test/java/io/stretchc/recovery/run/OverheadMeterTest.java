@@ -10,42 +10,42 @@ class OverheadMeterTest {
 
     @Test
     void aChainAloneAddsAllThatItPaid() {
-        cost.pay(List.of("a"), 5);
-        cost.pay(List.of(), 7);
-        cost.pay(List.of("a"), 3);
-        cost.end("a", 100);
+        cost.charge(List.of("a"), 5);
+        cost.charge(List.of(), 7);
+        cost.charge(List.of("a"), 3);
+        cost.recordEnd("a", 100);
 
-        assertThat(cost.added()).isEqualTo(8);
+        assertThat(cost.overheadNanos()).isEqualTo(8);
     }
 
     @Test
     void whatAChainPaidWhileAnotherOneHadToBeWaitedForAddsNothing() {
-        cost.pay(List.of("a", "b"), 5);
-        cost.pay(List.of("a"), 30);
-        cost.end("a", 50);
-        cost.pay(List.of("b"), 4);
-        cost.end("b", 100);
+        cost.charge(List.of("a", "b"), 5);
+        cost.charge(List.of("a"), 30);
+        cost.recordEnd("a", 50);
+        cost.charge(List.of("b"), 4);
+        cost.recordEnd("b", 100);
 
-        assertThat(cost.added()).isEqualTo(9);
+        assertThat(cost.overheadNanos()).isEqualTo(9);
     }
 
     @Test
     void aChainThatWouldHaveBeenTheLastOneWithoutItsOwnCostCounts() {
-        cost.pay(List.of("a"), 10);
-        cost.pay(List.of("b"), 60);
-        cost.end("a", 90);
-        cost.end("b", 100);
+        cost.charge(List.of("a"), 10);
+        cost.charge(List.of("b"), 60);
+        cost.recordEnd("a", 90);
+        cost.recordEnd("b", 100);
 
-        assertThat(cost.added()).isEqualTo(20);
+        assertThat(cost.overheadNanos()).isEqualTo(20);
     }
 
     @Test
     void aChainThatWaitedForRoomPaysForThoseBeforeIt() {
-        cost.pay(List.of("a"), 10);
-        cost.end("a", 40);
-        cost.pay(List.of("b"), 2);
-        cost.end("b", 80);
+        cost.charge(List.of("a"), 10);
+        cost.recordEnd("a", 40);
+        cost.charge(List.of("b"), 2);
+        cost.recordEnd("b", 80);
 
-        assertThat(cost.added()).isEqualTo(12);
+        assertThat(cost.overheadNanos()).isEqualTo(12);
     }
 }

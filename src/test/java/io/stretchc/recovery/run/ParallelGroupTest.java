@@ -32,7 +32,7 @@ class ParallelGroupTest {
         Map<StreamId, Long> sizes = Map.of(id("busy"), 1L, id("bulk"), 9L, id("hurt"), 3L, id("worse"), 2L);
 
         assertThat(names(group(move("busy"), move("hurt"), move("bulk"), move("worse"))
-                        .inOrder(sizes, Set.of(id("busy"), id("bulk")))))
+                        .chainsInStartOrder(sizes, Set.of(id("busy"), id("bulk")))))
                 .containsExactly(List.of("worse"), List.of("hurt"), List.of("bulk"), List.of("busy"));
     }
 
@@ -53,7 +53,7 @@ class ParallelGroupTest {
     }
 
     private static ParallelGroup group(Action... actions) {
-        return ParallelGroup.of(Bare.steps(List.of(actions))).get(0);
+        return ParallelGroup.partition(Bare.steps(List.of(actions))).get(0);
     }
 
     /** The streams of each chain. */

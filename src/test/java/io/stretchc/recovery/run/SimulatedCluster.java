@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.JetStreamError;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
@@ -599,15 +599,18 @@ public final class SimulatedCluster implements Cluster, Clock {
         return reply;
     }
 
-    /** What is worth telling of a reply: whatever is no success. */
+    /** Describes a failed reply for the log; empty for a success. */
     private static String answer(Object reply) {
-        return reply instanceof ClusterQuery.Reply.Answer a
-                ? JetStreamError.in(a.text()).orElse("")
-                : reply instanceof ClusterQuery.Reply.TimedOut
-                        ? "no answer"
-                        : reply instanceof Driver.Outcome.Failed f
-                                ? f.why()
-                                : reply instanceof Call.Reply g && !g.good() ? g.text() : "";
+        if (reply instanceof ClusterQuery.Reply.Answer response) {
+            return response.error().map(JetStreamApiError::text).orElse("");
+        }
+        if (reply instanceof ClusterQuery.Reply.TimedOut) {
+            return "no answer";
+        }
+        if (reply instanceof Driver.Outcome.Failed failed) {
+            return failed.why();
+        }
+        return reply instanceof Call.Reply callReply && !callReply.good() ? callReply.text() : "";
     }
 
     /** Whether the first request of this kind is lost, or its reply. */

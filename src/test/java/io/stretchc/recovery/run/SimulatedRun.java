@@ -74,7 +74,7 @@ final class SimulatedRun {
     void loseJournal() throws QueryFault {
         cluster.cutAt(Integer.MAX_VALUE);
         cluster.journal.clear();
-        cluster.journal.addAll(ObservedProgress.entries(
+        cluster.journal.addAll(ObservedProgress.reconstruct(
                 scenario.plan(), scenario.topology().backbone(), cluster.look(), endCheck(), cluster.now()));
     }
 

@@ -26,7 +26,7 @@ class StalenessTest {
         World later = LostSite.of("2.10.27");
         later.stream("em2").messages.replaceAll((server, n) -> n + 100);
 
-        assertThat(Staleness.between(LostSite.recover("2.10.27"), plan(later), later.look()))
+        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.look()))
                 .isEmpty();
     }
 
@@ -36,9 +36,9 @@ class StalenessTest {
         Plan now = plan(later);
 
         assertThat(now.steps()).noneMatch(s -> s.id().text().equals("start-emea_4"));
-        assertThat(Staleness.between(LostSite.recover("2.10.27"), now, later.look()))
+        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), now, later.look()))
                 .isEmpty();
-        assertThat(Staleness.between(LostSite.recover("2.10.27"), now, NOW))
+        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), now, NOW))
                 .contains("the step `start-emea_4` is gone");
     }
 
@@ -51,9 +51,9 @@ class StalenessTest {
         more.messages.remove("us_2");
         later.with("more", more);
 
-        assertThat(Staleness.between(LostSite.recover("2.10.27"), plan(later), later.look()))
+        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.look()))
                 .contains("the stream `APP/more` is affected by the loss now", "there is a new step, `move-APP-more`");
-        assertThat(Staleness.between(plan(later), LostSite.recover("2.10.27"), NOW))
+        assertThat(Staleness.findDifferences(plan(later), LostSite.recover("2.10.27"), NOW))
                 .contains(
                         "the stream `APP/more` is no longer affected by the loss", "the step `move-APP-more` is gone");
     }
@@ -63,7 +63,7 @@ class StalenessTest {
         World later = LostSite.of("2.10.27");
         later.stream("em2").messages.remove("emea_3");
 
-        assertThat(Staleness.between(LostSite.recover("2.10.27"), plan(later), later.look()))
+        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.look()))
                 .anySatisfy(s ->
                         assertThat(s).startsWith("the stream `APP/em2` has its copies now on `emea_2` instead of"));
     }
@@ -77,7 +77,7 @@ class StalenessTest {
         gone.messages.clear();
         early.with("gone", gone);
 
-        assertThat(Staleness.between(plan(early), LostSite.recover("2.10.27"), NOW))
+        assertThat(Staleness.findDifferences(plan(early), LostSite.recover("2.10.27"), NOW))
                 .noneMatch(s -> s.contains("no longer affected by the loss"));
     }
 
@@ -111,13 +111,13 @@ class StalenessTest {
                 plan.warnings(),
                 steps);
 
-        assertThat(Staleness.between(edited, plan, NOW))
+        assertThat(Staleness.findDifferences(edited, plan, NOW))
                 .contains("the step `remove-us_1` is now irreversible instead of disruptive");
     }
 
     @Test
     void anotherVersionIsAnotherPlan() {
-        assertThat(Staleness.between(LostSite.recover("2.10.27"), LostSite.recover("2.15.1"), NOW))
+        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), LostSite.recover("2.15.1"), NOW))
                 .contains("the oldest nats-server that answers is now 2.15.1 instead of 2.10.27");
     }
 }

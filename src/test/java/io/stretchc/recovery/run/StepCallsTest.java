@@ -62,7 +62,7 @@ class StepCallsTest {
         assertThat(requests(world, List.of(), lost).awaitStream(wait)).isEmpty();
     }
 
-    private static JetStreamRequests requests() {
+    private static ActionCalls requests() {
         World world = World.healthy();
         var stream = new World.Stream("emea_1", "us_1", "us_2");
         stream.account = NAME;
@@ -73,8 +73,8 @@ class StepCallsTest {
         return requests(world, List.of(declared), Set.of());
     }
 
-    private static JetStreamRequests requests(World world, List<StreamSpec> declared, Set<ServerName> givenUp) {
-        return new JetStreamRequests(
+    private static ActionCalls requests(World world, List<StreamSpec> declared, Set<ServerName> givenUp) {
+        return new ActionCalls(
                 none(Cluster.class),
                 none(Driver.class),
                 new ServerVersion(2, 12, 15),

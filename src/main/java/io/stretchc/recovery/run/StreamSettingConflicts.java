@@ -11,28 +11,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Checks the old values that a plan records against the cluster, before a run changes anything. Unlike {@link Staleness}, it
- * also works for a plan that was applied in part: a value that is already at its target is fine.
+ * Detects stream settings that somebody changed after the plan was created, by comparing the old values in the plan
+ * with the cluster. Unlike {@link Staleness}, this also works for a partly applied plan: a setting that is already at
+ * its target is no conflict.
  */
-public final class ChangedValues {
-    private static final int SHOWN = 8;
+public final class StreamSettingConflicts {
+    private static final int MAX_LISTED_CONFLICTS = 8;
 
-    private ChangedValues() {}
+    private StreamSettingConflicts() {}
 
     /** Refuses if a step that is still to do would overwrite a value that was changed after the plan was made. */
-    public static void check(Plan plan, Progress progress, ClusterSnapshot seen) throws ApplyFailure {
-        List<String> conflicts = find(plan, progress, seen);
+    public static void check(Plan plan, Progress progress, ClusterSnapshot snapshot) throws ApplyFailure {
+        List<String> conflicts = findConflicts(plan, progress, snapshot);
         if (!conflicts.isEmpty()) {
             throw ApplyFailure.refused(
                     """
                     The plan is stale, and this run changed nothing. Stream settings were changed after the plan was made: %s.
                     Create a new plan with `stretchc plan`.""",
-                    String.join("; ", conflicts.subList(0, Math.min(SHOWN, conflicts.size())))
-                            + (conflicts.size() > SHOWN ? "; and " + (conflicts.size() - SHOWN) + " more" : ""));
+                    String.join("; ", conflicts.subList(0, Math.min(MAX_LISTED_CONFLICTS, conflicts.size())))
+                            + (conflicts.size() > MAX_LISTED_CONFLICTS
+                                    ? "; and " + (conflicts.size() - MAX_LISTED_CONFLICTS) + " more"
+                                    : ""));
         }
     }
 
-    private static List<String> find(Plan plan, Progress progress, ClusterSnapshot seen) {
+    private static List<String> findConflicts(Plan plan, Progress progress, ClusterSnapshot snapshot) {
         var remaining = new LinkedHashMap<StreamId, List<Step>>();
         for (Step step : plan.steps()) {
             StreamId stream = step.action().stream();
@@ -41,9 +44,9 @@ public final class ChangedValues {
             }
         }
         var conflicts = new ArrayList<String>();
-        remaining.forEach((id, steps) -> id.in(seen)
+        remaining.forEach((id, steps) -> id.in(snapshot)
                 .filter(stream -> stream.config().isKnown())
-                .ifPresent(stream -> conflicts.addAll(RecordedValues.conflicts(stream, steps, seen))));
+                .ifPresent(stream -> conflicts.addAll(RecordedValues.conflicts(stream, steps, snapshot))));
         return conflicts;
     }
 }

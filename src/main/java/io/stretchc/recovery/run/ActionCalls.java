@@ -1,0 +1,473 @@
+package io.stretchc.recovery.run;
+
+import static io.stretchc.recovery.run.JetStreamApi.SYSTEM_ACCOUNT;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.cluster.observe.JetStreamApiError;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamHome;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.run.Call.Reply;
+import io.stretchc.recovery.run.JetStreamApi.Response;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ClusterAction.AttestLost;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
+import io.stretchc.recovery.steps.ClusterAction.CopyStores;
+import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
+import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
+import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
+import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
+import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.RetagServer;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.StreamAction.CreateStream;
+import io.stretchc.recovery.steps.StreamAction.EditStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
+import io.stretchc.recovery.steps.StreamAction.RecreateStream;
+import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
+import io.stretchc.recovery.steps.StreamAction.RestoreStream;
+import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamAction.ScaleStream;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.UpgradeServer;
+import io.stretchc.release.Quorum;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+
+/**
+ * Maps each action to the call that carries it out, given the latest snapshot and the nats-server version. The result
+ * is empty if the action only waits, or if it cannot be called in this snapshot.
+ *
+ * @param declared the streams that the topology declares
+ * @param preferredLeaders for each stream, the servers to which the plan moves its leader in the end
+ * @param sending is notified before the content of a backup is sent
+ */
+record ActionCalls(
+        Cluster cluster,
+        Driver driver,
+        ServerVersion version,
+        List<StreamSpec> declared,
+        Map<StreamId, List<ServerName>> preferredLeaders,
+        Set<ServerName> lostServers,
+        ClusterSnapshot snapshot,
+        Cluster.Sending sending,
+        ConsumerRepairs consumerRepairs)
+        implements Action.Visitor<Optional<Call>> {
+    private static final String SERVER_REMOVE_SUBJECT = "$JS.API.SERVER.REMOVE";
+    private static final Duration CANCEL_MOVE_TIMEOUT = Duration.ofSeconds(15);
+    /** Deleting a stream without any replica gets no response (2.10.27, 2.12.15, 2.15.1). */
+    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final Duration RESCUE_RETRY_INTERVAL = Duration.ofMillis(250);
+    private static final Duration META_CHANGE_RETRY_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration STREAM_CHANGE_RETRY_INTERVAL = Duration.ofSeconds(1);
+
+    /** The time without a further response after which all servers are taken to have responded to a rescue. */
+    private static final Duration RESCUE_QUIET_PERIOD = Duration.ofMillis(500);
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private JetStreamApi api() {
+        return new JetStreamApi(cluster);
+    }
+
+    private StreamUpdater updater() {
+        return new StreamUpdater(api(), snapshot);
+    }
+
+    DriverCalls driverCalls() {
+        return new DriverCalls(driver, cluster, version, snapshot);
+    }
+
+    LeaderCalls leaderCalls() {
+        return new LeaderCalls(api(), version, preferredLeaders, snapshot);
+    }
+
+    @Override
+    public Optional<Call> takeCensus(TakeCensus action) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Call> attestLost(AttestLost action) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Call> awaitMetaLeader(AwaitMetaLeader action) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Call> awaitMembers(AwaitMembers action) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Call> awaitNaturalQuorum(AwaitNaturalQuorum action) {
+        return Optional.empty();
+    }
+
+    /**
+     * A stream that moves waits for its consumers (2.10.27). One whose only replica was on a server that is gone for good has lost its position, and never has a leader again: it is created anew.
+     */
+    @Override
+    public Optional<Call> awaitStream(AwaitStream action) {
+        List<ConsumerState> stuck = action.stream().in(snapshot).stream()
+                .flatMap(s -> s.consumers().stream())
+                .filter(c -> c.durable() && c.replicas() == 1 && c.members().size() > 1)
+                .filter(c -> c.members().stream().anyMatch(m -> m.name() != null && lostServers.contains(m.name())))
+                .filter(c -> c.away(this::isReachable))
+                .toList();
+        return consumerRepairs
+                .finish(action.stream(), snapshot)
+                .or(() -> stuck.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(consumerRepairs.recreate(action.stream(), stuck)));
+    }
+
+    /** Sends the settings of a stream without a leader as they are, if enough of its members answer. */
+    Optional<Call> tellMembers(StreamId stream) {
+        return stream.in(snapshot)
+                .filter(s -> s.now().leader() == null
+                        && s.members().stream().filter(this::isReachable).count()
+                                >= Quorum.of(s.members().size()))
+                .flatMap(s -> updater().update(stream, "as it is", has -> has));
+    }
+
+    private boolean isReachable(Member member) {
+        return snapshot.members().stream().anyMatch(s -> s.peer().equals(member.peer()));
+    }
+
+    /** Gives consumers that nobody leads, or that lack replicas, groups of one member, and then new groups: their positions stay. */
+    Optional<Call> leadConsumers(StreamId stream) {
+        List<ConsumerState> stuck = stream.in(snapshot).stream()
+                .flatMap(s -> s.consumers().stream())
+                .filter(c -> c.leaderless(this::isReachable)
+                        || c.lacks(stream.in(snapshot).orElseThrow().members().size()))
+                .toList();
+        return stuck.isEmpty() || consumerRepairs.isPending(stream)
+                ? Optional.empty()
+                : Optional.of(consumerRepairs.rescale(stream, stuck));
+    }
+
+    @Override
+    public Optional<Call> verifyCluster(VerifyCluster action) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Call> copyStores(CopyStores action) {
+        return Optional.of(driverCalls().copyStores(action.copies()));
+    }
+
+    @Override
+    public Optional<Call> startServer(StartServer action) {
+        return Optional.of(driverCalls().start(action));
+    }
+
+    @Override
+    public Optional<Call> stopServer(StopServer action) {
+        return Optional.of(driverCalls().stop(action));
+    }
+
+    @Override
+    public Optional<Call> restartServer(RestartServer action) {
+        return afterLeaderTransfers(action.server(), driverCalls().restart(action));
+    }
+
+    @Override
+    public Optional<Call> upgradeServer(UpgradeServer action) {
+        return afterLeaderTransfers(action.server(), driverCalls().upgrade(action));
+    }
+
+    /** Returns the restart once the server leads no stream, and until then the call that moves its leaders away. */
+    private Optional<Call> afterLeaderTransfers(ServerName server, Call restart) {
+        return leaderCalls().transferLeadersOff(server).or(() -> Optional.of(restart));
+    }
+
+    @Override
+    public Optional<Call> retagServer(RetagServer action) {
+        return driverCalls().retag(action);
+    }
+
+    @Override
+    public Optional<Call> configureServer(ConfigureServer action) {
+        return action.restart()
+                ? afterLeaderTransfers(action.server(), driverCalls().configureByRestart(action))
+                : driverCalls().configureByReload(action);
+    }
+
+    /**
+     * Each server applies a rescue by itself. One that still knows a leader rejects it, and then all are asked again.
+     */
+    @Override
+    public Optional<Call> rescueQuorum(RescueQuorum action) {
+        String subject = "$JS.API.META.RESCUE";
+        String payload =
+                JSON.createObjectNode().put("quorum_needed", action.quorum()).toString();
+        return Optional.of(new Call(subject + " " + payload, RESCUE_RETRY_INTERVAL, () -> {
+            List<String> responses =
+                    cluster.system().askAll(subject, payload, RESCUE_QUIET_PERIOD, JetStreamApi.REQUEST_TIMEOUT);
+            long accepted = responses.stream()
+                    .filter(response -> JetStreamApiError.parse(response).isEmpty())
+                    .count();
+            String text = accepted + " of " + responses.size() + " that answered: "
+                    + responses.stream()
+                            .map(ActionCalls::describeRescue)
+                            .sorted()
+                            .collect(Collectors.joining("; "));
+            return accepted > 0 && accepted == responses.size() ? Reply.good(text) : Reply.passing(text);
+        }));
+    }
+
+    private static String describeRescue(String response) {
+        Optional<JetStreamApiError> error = JetStreamApiError.parse(response);
+        if (error.isPresent()) {
+            return JetStreamApi.describe(error.get());
+        }
+        JsonNode tree = JsonText.tree(response);
+        if (tree.isMissingNode()) {
+            return "an answer that is not JSON";
+        }
+        return Messages.plain(tree.path("server").asText()) + " "
+                + tree.path("prev_quorum").asInt() + "->"
+                + tree.path("new_quorum").asInt();
+    }
+
+    /**
+     * Removes the server by name, then by peer id: a meta group that has restarted since it last saw the server knows
+     * only the id, which is derived from the name.
+     */
+    @Override
+    public Optional<Call> removePeer(RemovePeer action) {
+        ObjectNode byName = JSON.createObjectNode().put("peer", action.server().text());
+        return Optional.of(new Call(SERVER_REMOVE_SUBJECT + " " + action.server(), META_CHANGE_RETRY_INTERVAL, () -> {
+            Response response = api().request(SYSTEM_ACCOUNT, SERVER_REMOVE_SUBJECT, byName.toString());
+            return response.hasError(ErrorCode.SERVER_NOT_MEMBER)
+                    ? sendRemoval(removalById(action.server().peerId()))
+                    : response.toReply();
+        }));
+    }
+
+    @Override
+    public Optional<Call> removePeerId(RemovePeerId action) {
+        ObjectNode byId = removalById(action.peer());
+        return Optional.of(
+                new Call(SERVER_REMOVE_SUBJECT + " " + byId, META_CHANGE_RETRY_INTERVAL, () -> sendRemoval(byId)));
+    }
+
+    private static ObjectNode removalById(String peer) {
+        return JSON.createObjectNode().put("peer", "").put("peer_id", peer);
+    }
+
+    /** Sends the removal of a peer. It also succeeds if the peer is no member any more. */
+    private Reply sendRemoval(ObjectNode payload) throws QueryFault {
+        Response response = api().request(SYSTEM_ACCOUNT, SERVER_REMOVE_SUBJECT, payload.toString());
+        return response.hasError(ErrorCode.SERVER_NOT_MEMBER) ? response.toToleratedReply() : response.toReply();
+    }
+
+    /**
+     * Removes the replica by server name, then by peer id, which servers accept from 2.12.6 on (2.10.27 and 2.11.17
+     * return 400/10040).
+     *
+     * <p>If the server leads the stream, it steps down first, while all replicas can still vote. Otherwise the new,
+     * empty replica takes part in the next election and can help a lagging replica win, which loses acknowledged
+     * messages (2.10.27).
+     */
+    @Override
+    public Optional<Call> removeStreamPeer(RemoveStreamPeer action) {
+        ServerName server = action.server();
+        if (server != null && snapshot.server(server).isPresent()) {
+            Optional<StreamState> stream = action.stream().in(snapshot);
+            ServerName leader = stream.map(state -> state.now().leader()).orElse(null);
+            if (leader == null) {
+                return Optional.empty(); // an election is under way
+            }
+            if (leader.equals(server)) {
+                return stream.map(state -> leaderCalls().transferLeaderOff(state, server));
+            }
+        }
+        String subject = "$JS.API.STREAM.PEER.REMOVE." + action.stream().name();
+        String nameOrId = server == null ? action.peer() : server.text();
+        return Optional.of(new Call(subject + " " + nameOrId, STREAM_CHANGE_RETRY_INTERVAL, () -> {
+            String account = action.stream().account();
+            Response response = api().request(account, subject, peerPayload(nameOrId));
+            boolean isNameUnknown =
+                    response.hasError(ErrorCode.PEER_NOT_MEMBER) || response.hasError(ErrorCode.JETSTREAM_NOT_ENABLED);
+            if (server != null && isNameUnknown) {
+                response = api().request(account, subject, peerPayload(action.peer()));
+            }
+            return response.toReply();
+        }));
+    }
+
+    private static String peerPayload(String nameOrId) {
+        return JSON.createObjectNode().put("peer", nameOrId).toString();
+    }
+
+    @Override
+    public Optional<Call> moveStream(MoveStream action) {
+        StreamId id = action.stream();
+        String cancel = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE." + id.account() + "." + id.name();
+        var moving = new AtomicBoolean();
+        return updater()
+                .update(
+                        id,
+                        "placement " + Messages.all(action.tags()),
+                        config -> StreamRequest.placed(config, action.tags(), recordsFormerPlacement(id)),
+                        response -> moving.set(response.hasError(ErrorCode.STREAM_MOVE_IN_PROGRESS)))
+                .map(update -> new Call(update.detail(), update.again(), () -> {
+                    Reply reply = update.making().make();
+                    if (!moving.get()
+                            || id.in(snapshot)
+                                    .filter(s -> comesBack(s, action.tags()))
+                                    .isEmpty()) {
+                        return reply;
+                    }
+                    Response response = api().request(SYSTEM_ACCOUNT, cancel, "", CANCEL_MOVE_TIMEOUT);
+                    return response.isSuccess() ? update.making().make() : response.toReply();
+                }));
+    }
+
+    @Override
+    public Optional<Call> scaleStream(ScaleStream action) {
+        return updater()
+                .update(
+                        action.stream(),
+                        "replicas " + action.replicas(),
+                        config -> StreamRequest.scaled(
+                                config, action.replicas(), recordsFormerPlacement(action.stream())));
+    }
+
+    private boolean recordsFormerPlacement(StreamId stream) {
+        return StreamHome.noted(
+                findDeclared(stream).filter(s -> s.placement() != null).isPresent(), version);
+    }
+
+    /**
+     * Returns whether a stream that is being moved is to go back to where it comes from, and its move cannot end, since it leads to
+     * servers that are gone. Then that move is cancelled. Up to 2.14 this keeps the members which the move was to replace,
+     * and fills up with any others (2.10.27, 2.12.15, 2.14.10), so these must be a majority. A move that can end is left
+     * alone: its consumers may have moved already, and would begin anew (2.12.15).
+     */
+    private boolean comesBack(StreamState stream, List<String> wanted) {
+        int replicas = stream.config().replicas();
+        List<ServerState> answering = stream.members().stream()
+                .flatMap(m -> Optional.ofNullable(m.name()).flatMap(snapshot::server).stream())
+                .toList();
+        return stream.members().size() > Math.max(replicas, answering.size())
+                && answering.stream()
+                                .filter(s ->
+                                        !Tag.matches(s.tags(), stream.config().placementTags())
+                                                && Tag.matches(s.tags(), wanted))
+                                .count()
+                        >= Quorum.of(replicas);
+    }
+
+    /** Deletes and creates a stream that has no replica left: no update ever brings such a stream back. */
+    @Override
+    public Optional<Call> recreateStream(RecreateStream action) {
+        String create = "$JS.API.STREAM.CREATE." + action.stream().name();
+        return findDeclared(action.stream())
+                .map(spec -> StreamRequest.of(spec, action.tags()))
+                .map(wanted ->
+                        afterDeletion(action.stream(), create, () -> sendCreate(action.stream(), create, wanted)));
+    }
+
+    /** A creation without a response may have succeeded, so the step waits for the stream before it tries again. */
+    private Reply sendCreate(StreamId stream, String subject, String config) throws QueryFault {
+        Response response = api().request(stream.account(), subject, config);
+        return response.isUnanswered() ? response.toToleratedReply() : response.toReply();
+    }
+
+    private Optional<StreamSpec> findDeclared(StreamId stream) {
+        return declared.stream().filter(s -> StreamId.of(s).equals(stream)).findFirst();
+    }
+
+    @Override
+    public Optional<Call> createStream(CreateStream action) {
+        String create = "$JS.API.STREAM.CREATE." + action.stream().name();
+        return findDeclared(action.stream())
+                .map(spec -> new Call(
+                        create,
+                        META_CHANGE_RETRY_INTERVAL,
+                        () -> sendCreate(action.stream(), create, StreamRequest.of(spec, action.tags()))));
+    }
+
+    @Override
+    public Optional<Call> editStream(EditStream action) {
+        return findDeclared(action.stream()).flatMap(spec -> updater().edit(action, spec));
+    }
+
+    @Override
+    public Optional<Call> restoreStream(RestoreStream action) {
+        String restore = "$JS.API.STREAM.RESTORE." + action.stream().name();
+        return Optional.of(afterDeletion(action.stream(), restore, () -> {
+            var sent = new AtomicBoolean();
+            Reply reply = cluster.restore(action, () -> {
+                sending.begins();
+                sent.set(true);
+            });
+            // Once content was sent, the restore may have succeeded although its last response was lost.
+            boolean mayHaveSucceeded = reply.good() || (reply.passing() && sent.get());
+            return new Reply(mayHaveSucceeded, reply.passing(), Messages.sentence(reply.text()));
+        }));
+    }
+
+    /** Creates a call that first deletes what is left of a stream: its metadata, or part of an interrupted restore. */
+    private Call afterDeletion(StreamId stream, String nextSubject, Call.Making next) {
+        String subject = "$JS.API.STREAM.DELETE." + stream.name();
+        return new Call(subject + ", then " + nextSubject, STREAM_CHANGE_RETRY_INTERVAL, () -> {
+            Response response = api().request(stream.account(), subject, "", DELETION_TIMEOUT);
+            return response.isSuccess() || response.hasError(ErrorCode.STREAM_NOT_FOUND)
+                    ? next.make()
+                    : response.toReply();
+        });
+    }
+
+    @Override
+    public Optional<Call> moveMetaLeader(MoveMetaLeader action) {
+        return Optional.of(leaderCalls().transferMetaLeader(action.preferred()));
+    }
+
+    @Override
+    public Optional<Call> moveStreamLeader(MoveStreamLeader action) {
+        return action.stream()
+                .in(snapshot)
+                .filter(s -> s.now().leader() != null)
+                .map(s -> leaderCalls().transferStreamLeader(s, action.preferred()));
+    }
+
+    @Override
+    public Optional<Call> resumeCopying(ResumeCopying action) {
+        return Optional.of(leaderCalls().resumeSourcing(action));
+    }
+}

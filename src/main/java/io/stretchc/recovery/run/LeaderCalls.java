@@ -1,0 +1,242 @@
+package io.stretchc.recovery.run;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.run.Call.Reply;
+import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.ServerFact;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Creates the calls that make leaders of streams, consumers and the meta group step down.
+ *
+ * @param preferredLeaders for each stream, the servers to which the plan moves its leader in the end
+ */
+record LeaderCalls(
+        JetStreamApi api,
+        ServerVersion version,
+        Map<StreamId, List<ServerName>> preferredLeaders,
+        ClusterSnapshot snapshot) {
+    private static final String STREAM_STEP_DOWN_PREFIX = "$JS.API.STREAM.LEADER.STEPDOWN.";
+    private static final String CONSUMER_STEP_DOWN_PREFIX = "$JS.API.CONSUMER.LEADER.STEPDOWN.";
+    /** The status of a stream whose leader waits for the meta leader; nats-server reports it only as text. */
+    private static final String RECORDING_TERM_STATUS = "recording leadership term";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    /** How long to wait for a new leader before the next step-down. */
+    private static final Duration ELECTION_TIME = Duration.ofMillis(800);
+
+    Call transferMetaLeader(List<ServerName> preferred) {
+        return stepDown(
+                JetStreamApi.SYSTEM_ACCOUNT,
+                "$JS.API.META.LEADER.STEPDOWN",
+                successorPayload(preferred, snapshot.meta().members()));
+    }
+
+    Call transferStreamLeader(StreamState stream, List<ServerName> preferred) {
+        return stepDown(
+                stream.account(),
+                STREAM_STEP_DOWN_PREFIX + stream.name(),
+                successorPayload(preferred, stream.members()));
+    }
+
+    /**
+     * From 2.11 on, the payload names the successor. Before that, the leader picks any peer, and the call is repeated.
+     */
+    private Call stepDown(String account, String subject, String payload) {
+        return new Call(
+                (subject + " " + payload).strip(),
+                ELECTION_TIME,
+                () -> api.request(account, subject, payload).toReply());
+    }
+
+    /**
+     * Transfers the leadership of a stream away from a server, if possible to the server that is to lead it in the end.
+     */
+    Call transferLeaderOff(StreamState stream, ServerName leaving) {
+        return transferStreamLeader(
+                stream,
+                Stream.concat(
+                                preferredLeaders.getOrDefault(StreamId.of(stream), List.of()).stream(),
+                                stream.members().stream().flatMap(peer -> Stream.ofNullable(peer.name())))
+                        .filter(name -> !name.equals(leaving))
+                        .toList());
+    }
+
+    /**
+     * Transfers the leadership of all streams away from a server that is about to stop. Empty if it leads none.
+     *
+     * <p>A peer that restarted earlier may have no route to the next leader for some seconds: over a long distance, two
+     * servers can close each other's connection repeatedly (2.12.8, 2.12.15). The streams stay available as long as
+     * this server runs, and the next snapshot shows whether the new leaders have a quorum without it.
+     */
+    Optional<Call> transferLeadersOff(ServerName server) {
+        List<StreamState> ledStreams = snapshot.streams().stream()
+                .filter(state -> server.equals(state.now().leader())
+                        && state.members().size() > 2
+                        && hasCredentials(state.account()))
+                .toList();
+        boolean isCurrentMetaPeer =
+                snapshot.meta().members().stream().anyMatch(peer -> peer.is(server) && peer.keepsUp());
+        if (ledStreams.isEmpty() || !isCurrentMetaPeer) {
+            return Optional.empty();
+        }
+        String streams = Messages.count(ledStreams.size(), "stream");
+        return Optional.of(new Call(
+                "move the leaders of " + streams + " off " + Messages.of(server), ELECTION_TIME, () -> {
+                    for (StreamState stream : ledStreams) {
+                        Reply reply = transferLeaderOff(stream, server).making().make();
+                        if (!reply.good()) {
+                            return Reply.passing(reply.text());
+                        }
+                    }
+                    return Reply.good("moved the leaders of " + streams + " off " + Messages.of(server));
+                }));
+    }
+
+    private boolean hasCredentials(String account) {
+        try {
+            return api.cluster().account(account).isPresent();
+        } catch (QueryFault e) {
+            return false; // the server steps down by itself when it stops
+        }
+    }
+
+    /**
+     * Makes the leader of each mirror or sourcing stream step down, so that its successor subscribes to the origin
+     * again. Errors are harmless: a stream without a leader does the same when it gets one. The request names the
+     * leader that the plan wants in the end, because a second leader change right after this one pauses the sourcing
+     * for 5 s (2.12.15).
+     */
+    Call resumeSourcing(ResumeCopying action) {
+        return new Call(
+                STREAM_STEP_DOWN_PREFIX + String.join(", " + STREAM_STEP_DOWN_PREFIX, action.copying()),
+                ELECTION_TIME,
+                () -> {
+                    var errors = new ArrayList<String>();
+                    for (StreamId sourcing : action.copyingStreams()) {
+                        api.request(
+                                        sourcing.account(),
+                                        STREAM_STEP_DOWN_PREFIX + sourcing.name(),
+                                        preferredLeaderPayload(sourcing))
+                                .error()
+                                .ifPresent(error -> errors.add(sourcing.name() + ": " + JetStreamApi.describe(error)));
+                    }
+                    return bestEffortReply(errors);
+                });
+    }
+
+    private String preferredLeaderPayload(StreamId id) {
+        return id.in(snapshot)
+                .map(state -> successorPayload(
+                        preferredLeaders.getOrDefault(id, List.of()).stream()
+                                .filter(server -> !server.equals(state.now().leader()))
+                                .toList(),
+                        state.members()))
+                .orElse("");
+    }
+
+    /**
+     * Transfers leadership to a new peer in each Raft group of the stream that still has its old peers. Over a long
+     * distance, while clients write, the leader never reports the new peers as current although they keep up.
+     * nats-server 2.15 removes no peer until most of the others are current, so the move would never end (2.15.3).
+     *
+     * <p>Empty if no group needs it, and while a peer is still catching up: another leader would only disturb that.
+     */
+    Optional<Call> transferToNewPeers(StreamId stream) {
+        var requests = new TreeMap<String, String>();
+        stream.in(snapshot).ifPresent(state -> {
+            int replicas = state.config().replicas();
+            state.consumers()
+                    .forEach(consumer -> requests.put(
+                            CONSUMER_STEP_DOWN_PREFIX + state.name() + "." + consumer.name(),
+                            newPeerPayload(
+                                    consumer.members(), consumer.replicas() == 0 ? replicas : consumer.replicas())));
+            requests.put(STREAM_STEP_DOWN_PREFIX + state.name(), newPeerPayload(state.members(), replicas));
+        });
+        requests.values().removeIf(String::isEmpty);
+        return stepDownAll(stream, requests);
+    }
+
+    /**
+     * Triggers an election in each Raft group of the stream whose leader waits for the meta leader to record its term.
+     * A stream reports that state. A consumer shows it by lacking replicas while its stream has all. Empty if no group
+     * needs it.
+     */
+    Optional<Call> reelectUnrecordedLeaders(StreamId stream) {
+        var requests = new TreeMap<String, String>();
+        stream.in(snapshot)
+                .filter(state -> ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(version))
+                .ifPresent(state -> {
+                    int replicas = state.config().replicas();
+                    if (Objects.requireNonNullElse(state.now().changing(), "").startsWith(RECORDING_TERM_STATUS)) {
+                        requests.put(STREAM_STEP_DOWN_PREFIX + state.name(), "");
+                    }
+                    state.consumers().stream()
+                            .filter(consumer -> state.members().size() == replicas && consumer.lacks(replicas))
+                            .forEach(consumer ->
+                                    requests.put(CONSUMER_STEP_DOWN_PREFIX + state.name() + "." + consumer.name(), ""));
+                });
+        return stepDownAll(stream, requests);
+    }
+
+    private Optional<Call> stepDownAll(StreamId stream, Map<String, String> requests) {
+        return requests.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Call(String.join(", ", requests.keySet()), ELECTION_TIME, () -> {
+                    var errors = new ArrayList<String>();
+                    for (Map.Entry<String, String> request : requests.entrySet()) {
+                        api.request(stream.account(), request.getKey(), request.getValue())
+                                .error()
+                                .ifPresent(error -> errors.add(JetStreamApi.describe(error)));
+                    }
+                    return bestEffortReply(errors);
+                }));
+    }
+
+    /** Returns the step-down payload that names a new peer; empty if the group does not need another leader. */
+    private String newPeerPayload(List<Member> peers, int replicas) {
+        if (peers.size() <= replicas || !peers.stream().allMatch(Member::keepsUp)) {
+            return "";
+        }
+        List<ServerName> reportedBehind = peers.stream()
+                .filter(peer -> !peer.now().current())
+                .flatMap(peer -> Stream.ofNullable(peer.name()))
+                .toList();
+        return successorPayload(reportedBehind, peers);
+    }
+
+    /** Returns the step-down payload that names the first candidate that can lead; empty if none can, and before 2.11. */
+    private String successorPayload(List<ServerName> candidates, List<Member> peers) {
+        if (!ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(version)) {
+            return "";
+        }
+        return candidates.stream()
+                .filter(server -> snapshot.server(server).isPresent())
+                .filter(server -> peers.stream().anyMatch(peer -> server.equals(peer.name()) && peer.keepsUp()))
+                .findFirst()
+                .map(server -> JSON.createObjectNode().put("preferred", server.text()))
+                .map(placement ->
+                        JSON.createObjectNode().set("placement", placement).toString())
+                .orElse("");
+    }
+
+    /** Returns the reply of a call whose requests need not all succeed. */
+    private static Reply bestEffortReply(List<String> errors) {
+        return Reply.good(errors.isEmpty() ? "ok" : String.join("; ", errors));
+    }
+}
