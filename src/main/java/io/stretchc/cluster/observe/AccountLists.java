@@ -1,6 +1,5 @@
 package io.stretchc.cluster.observe;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.observe.JetStreamList.Unlisted;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.language.diag.Messages;
@@ -22,172 +21,171 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the meta leader, over connections to accounts, which streams exist. Only the meta leader knows streams of which
- * no answering server has a copy. Streams can come and go meanwhile, so if the lists and the copies differ, both are
- * read once more.
+ * Asks the meta leader, over account connections, which streams and consumers exist. Only the meta leader knows those
+ * that have no replica on a reachable server.
  */
 final class AccountLists {
-    /** The error of a stream that a server has but does not serve. */
-    private static final int OFFLINE = 10194;
+    /** High enough to ask about thousands of streams within seconds, however far away the meta leader is. */
+    private static final int PARALLEL_REQUESTS = 32;
 
-    /** Enough that thousands of streams are asked about in seconds, however far away the meta leader is. */
-    private static final int AT_A_TIME = 32;
-
-    /** Long enough for a leader that is being elected. */
-    private static final Duration LEADERLESS = Duration.ofSeconds(1);
+    /** The timeout of requests that probably get no reply; long enough for a leader that is just being elected. */
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
     private final SortedMap<String, ClusterQuery> accounts;
-    private final Duration answer;
-    private final Duration longest;
+    private final Duration requestTimeout;
+    private final Duration batchTimeout;
 
     /**
-     * Prepares the lists.
+     * Prepares the requests.
      *
-     * @param led whether a server claims to be the meta leader. Without a leader nobody answers, and every second of
-     * waiting would prolong the outage
+     * @param hasMetaLeader without a meta leader there are no replies, and waiting for them would prolong the outage
      */
-    AccountLists(SortedMap<String, ClusterQuery> accounts, Timeouts patience, boolean led) {
+    AccountLists(SortedMap<String, ClusterQuery> accounts, Timeouts timeouts, boolean hasMetaLeader) {
         this.accounts = accounts;
-        this.answer = led || patience.answer().compareTo(LEADERLESS) < 0 ? patience.answer() : LEADERLESS;
-        this.longest = patience.server();
+        this.requestTimeout = hasMetaLeader ? timeouts.answer() : Timeouts.min(timeouts.answer(), SHORT_TIMEOUT);
+        this.batchTimeout = timeouts.server();
     }
 
-    /** Reads all copies again. */
-    interface Again {
+    /** Reads the replicas of all servers again. */
+    interface ReplicaSource {
         StreamBook read() throws QueryFault;
     }
 
-    /** Copies and lists that belong together. */
-    record Look(StreamBook copies, Listed listed) {}
+    /** Replicas and listings that were read close enough in time to be compared. */
+    record Result(StreamBook replicas, Listed listed) {}
 
     /**
-     * Reads the lists.
+     * Lists the streams of all accounts. Streams can be created and deleted meanwhile, so if the listings and the replicas
+     * disagree, both are read once more.
      *
-     * @param here peer ids of the servers that answered; null if nobody needs the consumers that only the meta leader
-     * knows, which take one request for each stream with a silent member
+     * @param respondingPeers the peer ids of the servers that responded; null to skip the requests for single streams
      */
-    Look read(StreamBook first, @Nullable Set<String> here, Collection<Gap> gaps, Again again) throws QueryFault {
-        StreamBook book = first;
-        var found = new ArrayList<Gap>();
-        SortedMap<String, SortedSet<String>> all = lists(found);
-        if (all.entrySet().stream().anyMatch(e -> !e.getValue().equals(first.streams(e.getKey())))) {
-            book = again.read();
-            found.clear();
-            SortedMap<String, SortedSet<String>> before = all;
-            all = lists(found);
-            settle(before, all, book);
+    Result read(
+            StreamBook firstReading, @Nullable Set<String> respondingPeers, Collection<Gap> gaps, ReplicaSource source)
+            throws QueryFault {
+        StreamBook replicas = firstReading;
+        var listingGaps = new ArrayList<Gap>();
+        SortedMap<String, SortedSet<String>> streams = listStreams(listingGaps);
+        if (streams.entrySet().stream().anyMatch(e -> !e.getValue().equals(firstReading.streams(e.getKey())))) {
+            replicas = source.read();
+            listingGaps.clear();
+            SortedMap<String, SortedSet<String>> earlierStreams = streams;
+            streams = listStreams(listingGaps);
+            reconcile(earlierStreams, streams, replicas);
         }
-        gaps.addAll(found);
-        for (String account : book.accounts()) {
+        gaps.addAll(listingGaps);
+        for (String account : replicas.accounts()) {
             if (!accounts.containsKey(account)) {
-                gaps.add(new Gap(
-                        "account " + account,
+                gaps.add(Gap.ofAccount(
+                        account,
                         "there is no login to this account, so its streams and consumers that no answering server"
                                 + " holds cannot be seen"));
             }
         }
         var consumers = new TreeMap<String, SortedMap<String, SortedSet<String>>>();
-        var refused = new TreeMap<String, SortedMap<String, String>>();
-        if (here != null) {
-            for (var account : all.entrySet()) {
-                String name = account.getKey();
-                consumers.put(name, consumers(name, book.streamsBeyond(name, here), gaps));
-                var without = new TreeSet<>(account.getValue());
-                without.removeAll(book.streams(name));
-                refused.put(name, refused(name, List.copyOf(without)));
+        var offlineReasons = new TreeMap<String, SortedMap<String, String>>();
+        if (respondingPeers != null) {
+            for (String account : streams.keySet()) {
+                consumers.put(account, listConsumers(account, replicas.streamsBeyond(account, respondingPeers), gaps));
+                var withoutReplica = new TreeSet<>(streams.get(account));
+                withoutReplica.removeAll(replicas.streams(account));
+                offlineReasons.put(account, findOfflineReasons(account, List.copyOf(withoutReplica)));
             }
         }
-        return new Look(book, new Listed(all, consumers, refused));
+        return new Result(replicas, new Listed(streams, consumers, offlineReasons));
     }
 
     /**
-     * Leaves out what came and went while the copies were read: a stream that is only on the later list need not have had a
-     * copy then, and one that is only on the earlier list was deleted since.
+     * Corrects the later listing for streams that were created or deleted while the replicas were read. A stream that is
+     * only on the later one need not have had a replica yet; one that is only on the earlier one was deleted since.
      */
-    private static void settle(
-            SortedMap<String, SortedSet<String>> before, SortedMap<String, SortedSet<String>> after, StreamBook book) {
-        after.forEach((account, names) -> {
-            SortedSet<String> held = book.streams(account);
-            SortedSet<String> earlier = before.getOrDefault(account, names);
-            names.removeIf(n -> !held.contains(n) && !earlier.contains(n));
-            var both = new TreeSet<>(earlier);
-            both.retainAll(held);
-            names.addAll(both);
+    private static void reconcile(
+            SortedMap<String, SortedSet<String>> earlier,
+            SortedMap<String, SortedSet<String>> later,
+            StreamBook replicas) {
+        later.forEach((account, names) -> {
+            SortedSet<String> withReplica = replicas.streams(account);
+            SortedSet<String> listedEarlier = earlier.getOrDefault(account, names);
+            names.removeIf(name -> !withReplica.contains(name) && !listedEarlier.contains(name));
+            names.addAll(listedEarlier.stream().filter(withReplica::contains).toList());
         });
     }
 
-    /** A question about a stream. */
-    private interface Question<T> {
-        T ask(ClusterQuery account, String stream) throws QueryFault, Unlisted;
+    private interface StreamRequester<T> {
+        T request(ClusterQuery account, String stream) throws QueryFault, Unlisted;
     }
 
-    /** Asks about streams, many at a time, for as long as one server may take; those without an answer are missing. */
-    private <T> SortedMap<String, T> each(String account, Collection<String> streams, Question<T> question) {
+    /** Sends one request per stream, in parallel. Streams whose request fails or times out are left out. */
+    private <T> SortedMap<String, T> requestForEach(
+            String account, Collection<String> streams, StreamRequester<T> requester) {
         ClusterQuery query = Objects.requireNonNull(accounts.get(account));
-        var told = new ConcurrentSkipListMap<String, T>();
+        var results = new ConcurrentSkipListMap<String, T>();
         var tasks = new ArrayList<Callable<Boolean>>();
-        streams.forEach(s -> tasks.add(() -> told.putIfAbsent(s, question.ask(query, s)) == null));
-        ExecutorService threads = Threads.pool("lists", AT_A_TIME);
+        for (String stream : streams) {
+            tasks.add(() -> results.putIfAbsent(stream, requester.request(query, stream)) == null);
+        }
+        ExecutorService threads = Threads.pool("lists", PARALLEL_REQUESTS);
         try {
-            threads.invokeAll(tasks, longest.toMillis(), TimeUnit.MILLISECONDS);
+            threads.invokeAll(tasks, batchTimeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             threads.shutdownNow();
         }
-        return new TreeMap<>(told);
+        return new TreeMap<>(results);
     }
 
     /**
-     * Asks why no server reports a copy of these streams. Servers answer at once for a stream that they have but do not
-     * serve, as after a return to an older release (2.12.15); for a stream without a copy nobody answers. So this ends
-     * with the first streams of which none is refused.
+     * Asks why no server reports a replica of these streams. Servers reply at once for a stream that they have but do not
+     * serve, as after a downgrade (2.12.15). For a stream without a replica the request times out, so each further batch
+     * must be earned by one offline stream.
      */
-    private SortedMap<String, String> refused(String account, List<String> streams) {
+    private SortedMap<String, String> findOfflineReasons(String account, List<String> streams) {
         var reasons = new TreeMap<String, String>();
-        for (int from = 0; from < streams.size() && from <= reasons.size() * AT_A_TIME; from += AT_A_TIME) {
-            List<String> some = streams.subList(from, Math.min(streams.size(), from + AT_A_TIME));
-            reasons.putAll(each(account, some, AccountLists::refusal));
+        for (int batch = 0; batch * PARALLEL_REQUESTS < streams.size() && batch <= reasons.size(); batch++) {
+            int from = batch * PARALLEL_REQUESTS;
+            List<String> names = streams.subList(from, Math.min(streams.size(), from + PARALLEL_REQUESTS));
+            reasons.putAll(requestForEach(account, names, AccountLists::requestOfflineReason));
             reasons.values().removeIf(String::isEmpty);
         }
         return reasons;
     }
 
-    /** The error with which servers answer for a stream that they do not serve; empty if they do not say so. */
-    private static String refusal(ClusterQuery account, String stream) throws QueryFault {
-        JsonNode error = account.ask("$JS.API.STREAM.INFO." + stream, "", LEADERLESS)
-                .tree()
-                .path("error");
-        return error.path("err_code").asInt() == OFFLINE
-                ? error.path("description").asText()
-                : "";
+    /** Returns the empty string unless servers report the stream as offline. */
+    private static String requestOfflineReason(ClusterQuery account, String stream) throws QueryFault {
+        return account.ask("$JS.API.STREAM.INFO." + stream, "", SHORT_TIMEOUT)
+                .error()
+                .filter(error -> error.is(ErrorCode.STREAM_OFFLINE))
+                .map(JetStreamApiError::description)
+                .orElse("");
     }
 
-    private SortedMap<String, SortedSet<String>> consumers(
+    private SortedMap<String, SortedSet<String>> listConsumers(
             String account, SortedSet<String> streams, Collection<Gap> gaps) {
-        SortedMap<String, SortedSet<String>> all = each(
-                account, streams, (query, s) -> JetStreamList.names(query, "CONSUMER.NAMES." + s, "consumers", answer));
-        int unknown = streams.size() - all.size();
-        if (unknown > 0) {
-            gaps.add(new Gap(
-                    "account " + account,
-                    "the consumers of " + Messages.count(unknown, "stream")
+        SortedMap<String, SortedSet<String>> consumers = requestForEach(
+                account,
+                streams,
+                (query, stream) -> JetStreamList.names(query, "CONSUMER.NAMES." + stream, "consumers", requestTimeout));
+        int failed = streams.size() - consumers.size();
+        if (failed > 0) {
+            gaps.add(Gap.ofAccount(
+                    account,
+                    "the consumers of " + Messages.count(failed, "stream")
                             + " with a silent replica could not be listed, so those without a copy on an answering"
                             + " server cannot be seen"));
         }
-        return all;
+        return consumers;
     }
 
-    private SortedMap<String, SortedSet<String>> lists(Collection<Gap> gaps) {
-        var all = new TreeMap<String, SortedSet<String>>();
-        for (var account : accounts.entrySet()) {
+    private SortedMap<String, SortedSet<String>> listStreams(Collection<Gap> gaps) {
+        var streams = new TreeMap<String, SortedSet<String>>();
+        accounts.forEach((account, query) -> {
             try {
-                all.put(account.getKey(), JetStreamList.names(account.getValue(), "STREAM.NAMES", "streams", answer));
+                streams.put(account, JetStreamList.names(query, "STREAM.NAMES", "streams", requestTimeout));
             } catch (QueryFault | Unlisted e) {
-                gaps.add(new Gap(
-                        "account " + account.getKey(), "its list of streams could not be read: " + e.getMessage()));
+                gaps.add(Gap.ofAccount(account, "its list of streams could not be read: " + e.getMessage()));
             }
-        }
-        return all;
+        });
+        return streams;
     }
 }

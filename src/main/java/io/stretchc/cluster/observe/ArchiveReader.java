@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.stretchc.cluster.observe.JetStreamReader.Seen;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -34,24 +33,22 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
- * Reads an archive of {@code nats audit gather}. It contains the same answers of servers that a live observation gets,
- * and so gives the same snapshot. The archive's manifest says what each file is; its paths have no other meaning and
- * are never written to. The reader uses the artifacts {@code variables} (VARZ), {@code jetstream_info} (JSZ) and, for
- * copies missing in the latter, {@code stream_info}.
+ * Reads an archive of {@code nats audit gather}. It contains the same server replies as a live observation, and so
+ * gives the same snapshot. The manifest says what each file is; paths have no other meaning, and nothing is extracted
+ * to disk. The reader uses the artifacts {@code variables} (VARZ), {@code jetstream_info} (JSZ) and, for replicas that
+ * JSZ lacks, {@code stream_info}.
  */
 public final class ArchiveReader {
     private static final String MANIFEST = "capture/misc/manifest.json";
     private static final String METADATA = "capture/misc/audit_gather_metadata.json";
 
-    /**
-     * Archives of real clusters unpack to 10 to 50 times their size; the worst that a zip file can do is 1,000 times.
-     */
+    /** Guards against zip bombs, which expand up to 1,000 times. Archives of real clusters expand 10 to 50 times. */
     private static final long MOST_UNPACKED = 100;
 
-    /** Small archives may unpack to this many bytes. */
+    /** The bytes to which any archive may expand, in addition to the ratio. */
     private static final long SMALL = 16L << 20;
 
-    /** The largest answer that is kept as a whole; JetStream answers, which can be larger, are read piece by piece. */
+    /** The largest reply that is parsed into one tree. JSZ replies can be larger, and are streamed. */
     private static final long LARGEST_TREE = 4L << 20;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -61,7 +58,6 @@ public final class ArchiveReader {
     private final StreamBook streams = new StreamBook();
     private final Set<List<Object>> told = new HashSet<>();
 
-    /** Bytes that may still be unpacked. */
     private final AtomicLong left;
 
     private ArchiveReader(ZipFile zip, long size) {
@@ -89,7 +85,7 @@ public final class ArchiveReader {
         } catch (InputFile.Unreadable | Odd e) {
             why = ": " + e.getMessage();
         } catch (IOException | IllegalArgumentException e) {
-            // Java's own words help nobody
+            // The JDK's message would not help an operator.
         }
         throw new StretchcException(
                 StretchcException.Kind.INVALID, "The archive " + Messages.of(file) + " cannot be read" + why + ".");
@@ -138,16 +134,15 @@ public final class ArchiveReader {
         var seen = new ArrayList<Seen>();
         servers.forEach((id, server) -> {
             JsonNode answer = jetstream.getOrDefault(id, MissingNode.getInstance());
-            boolean told = !answer.isMissingNode();
-            if (!told && server.cluster().equals(cluster)) {
-                gaps.add(new Gap("server " + server.name(), "the archive contains nothing about its JetStream"));
+            if (answer.isMissingNode() && server.cluster().equals(cluster)) {
+                gaps.add(Gap.ofServer(server.name(), "the archive contains nothing about its JetStream"));
             }
             JsonNode varz = Objects.requireNonNull(configurations.get(id));
-            seen.add(Seen.of(server, told, answer, varz, new TreeMap<>(), null, MissingNode.getInstance(), null));
+            seen.add(ServerReplies.fromArchive(server, answer, varz).toReport());
         });
-        expected.missing(servers.values()).forEach(n -> gaps.add(new Gap("server " + n, "is not in the archive")));
+        expected.missing(servers.values()).forEach(n -> gaps.add(Gap.ofServer(n, "is not in the archive")));
         for (String account : streams.accounts()) {
-            gaps.add(new Gap("account " + account, "an archive does not show which streams the meta leader lists"));
+            gaps.add(Gap.ofAccount(account, "an archive does not show which streams the meta leader lists"));
         }
         gaps.addAll(streams.gaps());
         String domain = Observer.domain(servers.values(), cluster);
@@ -168,11 +163,11 @@ public final class ArchiveReader {
             jetstream.putIfAbsent(answer.path("server").path("id").asText(""), answer);
         } catch (IOException e) {
             whole();
-            gaps.add(new Gap("server " + a.server(), "its JetStream data in the archive is damaged"));
+            gaps.add(Gap.ofServer(new ServerName(a.server()), "its JetStream data in the archive is damaged"));
         }
     }
 
-    /** Reads a copy that is missing in the server's complete answer, as in archives without server endpoints. */
+    /** Reads a replica that the server's JSZ reply lacks, as in archives gathered without server endpoints. */
     private void stream(Artifact a) throws Odd {
         try {
             StreamReport report = StreamDetailReader.read(new ServerName(a.server()), a.account(), tree(a.path()));
@@ -181,7 +176,8 @@ public final class ArchiveReader {
             }
         } catch (IOException e) {
             whole();
-            gaps.add(new Gap("server " + a.server(), "its stream data in the archive is damaged: " + a.path()));
+            gaps.add(
+                    Gap.ofServer(new ServerName(a.server()), "its stream data in the archive is damaged: " + a.path()));
         }
     }
 
@@ -235,7 +231,7 @@ public final class ArchiveReader {
         return new BoundedInput(zip.getInputStream(entry), left, ArchiveReader::bomb);
     }
 
-    /** Ends the reading of an archive that unpacks to too much. */
+    /** Rethrows the zip bomb error, which must not be mistaken for one damaged file. */
     private void whole() throws Odd {
         if (left.get() < 0) {
             throw bomb();
@@ -246,7 +242,7 @@ public final class ArchiveReader {
         return new Odd("it unpacks to more than " + MOST_UNPACKED + " times its size, as no archive of a cluster does");
     }
 
-    /** A fault found by this reader; its message is for the operator. */
+    /** A defect of the archive, with a message for the operator. */
     private static final class Odd extends IOException {
         Odd(String message) {
             super(message);

@@ -12,7 +12,6 @@ final class CanonicalJson {
 
     private CanonicalJson() {}
 
-    /** The text of a configuration. */
     static String of(JsonNode node) {
         return JsonText.line(sorted(node));
     }

@@ -10,22 +10,22 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** A connection to one account of a cluster, for observation only. It changes nothing by itself. */
+/** A request-reply connection to one account of a cluster. */
 public interface ClusterQuery extends AutoCloseable {
     /**
-     * Asks all servers at once and collects their answers. Their number is unknown, so this waits until no answer has
-     * come for a while.
+     * Publishes a request and collects the replies of all servers. Their number is unknown, so this waits until replies
+     * stop arriving.
      *
-     * @param quiet the time without an answer after which no more are expected; longer where the last answer took longer
-     * @param deadline the longest time in total
-     * @return the answers, in the order in which they came; empty if nobody answered
+     * @param quiet the pause after which no more replies are expected; extended if the last reply took longer
+     * @param deadline the total timeout
+     * @return the replies in the order of their arrival; empty if there were none
      */
     List<String> askAll(String subject, String payload, Duration quiet, Duration deadline) throws QueryFault;
 
     /**
-     * The same, but stops waiting once an answer says that nobody else will answer.
+     * Collects replies like {@link #askAll(String, String, Duration, Duration)}, but can stop early.
      *
-     * @param alone tells whether an answer says so
+     * @param alone returns whether a reply shows that no other server will reply
      */
     default List<String> askAll(
             String subject, String payload, Duration quiet, Duration deadline, Predicate<String> alone)
@@ -34,73 +34,70 @@ public interface ClusterQuery extends AutoCloseable {
     }
 
     /**
-     * Servers that sent a greeting at the addresses of this connection, before any login. This is the only place where
-     * servers of another cluster, or cut off from this one, are seen.
+     * Returns the servers that sent an INFO greeting at the addresses of this connection, before authentication. This
+     * is the only way to see servers of another cluster, or servers that are partitioned from this one.
      */
     default List<Doorkeeper> doorkeepers() {
         return List.of();
     }
 
-    /** A server as it greets a new connection; {@code cluster} is empty outside any cluster. */
+    /** The identity in a server's INFO greeting. {@code cluster} is empty for a standalone server. */
     record Doorkeeper(String id, String name, String cluster, String version) {}
 
-    /** Gives the cluster this time before the next request. A cluster that no real time passes for needs none. */
+    /** Sleeps between two requests. Simulated clusters need not implement this. */
     default void pause(Duration time) throws QueryFault {}
 
-    /** The id of the connected server, {@code N...}; empty if it is unknown. */
+    /** Returns the id of the connected server, {@code N...}; empty if it is unknown. */
     default String serverId() {
         return "";
     }
 
-    /**
-     * Returns whether a server that had answered a request to all servers is gone since, as a later request to it
-     * showed.
-     */
+    /** Returns whether a server replied to a ping, but a later request showed that it has stopped. */
     default boolean gone(String serverId) {
         return false;
     }
 
     /**
-     * Connects to another server, because the connected one seems to miss the answers of a server that runs. On 2.12.15,
-     * that can happen after a reload that changed the list of routes, and lasts until one of the two restarts.
+     * Reconnects to another server, because the connected one seems to miss the replies of a running server. On 2.12.15
+     * that can happen after a reload that changed the routes, and lasts until one of the two restarts.
      *
-     * @return whether another look may now see more
+     * @return whether observing again may now see more
      */
     default boolean switchServer() throws QueryFault {
         return false;
     }
 
     /**
-     * Sends a request and takes the first answer.
+     * Sends a request and returns the first reply.
      *
-     * @param deadline the longest time to wait; while a large answer comes in, the time begins anew
+     * @param deadline the timeout, which restarts while a large reply is arriving
      */
     Reply ask(String subject, String payload, Duration deadline) throws QueryFault;
 
     /**
-     * The same, but stops waiting once no answer can come.
+     * Sends a request like {@link #ask(String, String, Duration)}, but can stop waiting early.
      *
-     * @param futile tells whether no answer can come; called several times a second
+     * @param futile returns whether a reply has become impossible; called several times a second
      */
     default Reply ask(String subject, String payload, Duration deadline, BooleanSupplier futile) throws QueryFault {
         return ask(subject, payload, deadline);
     }
 
     /**
-     * Asks all servers repeatedly until closed, and passes on each answer from another thread.
+     * Publishes a request periodically until closed, and passes each reply to the consumer on another thread.
      *
-     * @param every the time between requests
+     * @param every the interval between requests
      */
     default Ongoing keepAsking(String subject, Duration every, Consumer<String> answers) throws QueryFault {
         throw new UnsupportedOperationException(subject);
     }
 
-    /** Answers requests on a subject with always the same text until closed. */
+    /** Replies to every request on a subject with the given text, until closed. */
     default Ongoing answer(String subject, String text) throws QueryFault {
         throw new UnsupportedOperationException(subject);
     }
 
-    /** An activity that goes on until it is closed. */
+    /** A background activity that runs until it is closed. */
     interface Ongoing extends AutoCloseable {
         @Override
         void close();
@@ -111,7 +108,7 @@ public interface ClusterQuery extends AutoCloseable {
 
     /** The outcome of a request to one responder. */
     sealed interface Reply {
-        /** The answer as JSON; missing if there is none, or if it is something else. */
+        /** Returns the response as JSON; a missing node if there is none or it is malformed. */
         default JsonNode tree() {
             return this instanceof Answer answer ? JsonText.tree(answer.text()) : MissingNode.getInstance();
         }
@@ -129,13 +126,13 @@ public interface ClusterQuery extends AutoCloseable {
         /** A server responded. */
         record Answer(String text) implements Reply {}
 
-        /** Nobody listens on the subject (nats-server's status 503). */
+        /** The subject has no responders (status 503). */
         record NobodyThere() implements Reply {}
 
-        /** No answer came in time; the request may still have been carried out. */
+        /** The request timed out. It may still have been executed. */
         record TimedOut() implements Reply {}
 
-        /** The connection broke while the answer of a server was awaited, and the answer may have been under way. */
+        /** The connection broke while the response was awaited. */
         record Lost() implements Reply {}
     }
 }

@@ -2,7 +2,10 @@ package io.stretchc.cluster.observe;
 
 /** The {@code err_code} values of the JetStream API that stretchc acts on. */
 public enum ErrorCode {
-    /** No servers match the placement. Also returned right after an election, until the leader knows all tags (2.10.27). */
+    /**
+     * No servers match the placement. Also returned just after an election, until the leader knows the tags and free
+     * space of all servers (2.10.27).
+     */
     NO_SUITABLE_PEERS(10005),
     /** JetStream is temporarily unavailable, usually because the meta group has no leader. */
     CLUSTER_UNAVAILABLE(10008),

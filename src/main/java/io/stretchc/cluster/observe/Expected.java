@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
  * @param sites the site of each expected server
  */
 public record Expected(@Nullable String cluster, SortedMap<ServerName, SiteName> sites) {
-    /** No expectation. */
+    /** For an observation without a topology. */
     public static final Expected NOTHING = new Expected(null, Collections.emptySortedMap());
 
     public Expected {
         sites = Collections.unmodifiableSortedMap(new TreeMap<>(sites));
     }
 
-    /** The expected servers that are not among these. */
+    /** Returns the expected servers that are not among the given ones. */
     List<ServerName> missing(Collection<ServerState> servers) {
         return sites.keySet().stream()
                 .filter(n -> servers.stream().noneMatch(s -> s.name().equals(n)))
                 .toList();
     }
 
-    /** The cluster that is expected, if one of these servers is in it, or else that of the connected server. */
+    /** Returns the expected cluster if one of the servers is in it, otherwise the cluster of the connected server. */
     String cluster(Collection<ServerState> servers, Predicate<ServerState> connected) {
         boolean there = servers.stream().anyMatch(s -> s.cluster().equals(cluster));
         ServerState any = servers.stream()

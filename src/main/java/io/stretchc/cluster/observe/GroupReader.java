@@ -3,7 +3,6 @@ package io.stretchc.cluster.observe;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.cluster.observe.JetStreamReader.Seen;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -18,10 +17,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a raft group as a server shows it: {@code leader} and {@code replicas}. A leader lists the other members and
- * its knowledge of them. Followers of streams list the other members too, and on 2.15 followers of the meta group as
- * well, but beyond the names their data means nothing. Up to 2.14, only the raft group itself shows its members where there
- * is no leader.
+ * Parses the {@code leader} and {@code replicas} of a Raft group in a JSZ reply. A leader lists the other members with
+ * their state. Followers of streams list them too, and on 2.15 so do followers of the meta group, but only the names
+ * are meaningful. Up to 2.14, only RAFTZ shows the members of a meta group without a leader.
  */
 final class GroupReader {
     /** The text that nats-server (2.10 to 2.15) shows instead of a name if it only knows the peer id. */
@@ -30,8 +28,8 @@ final class GroupReader {
     private GroupReader() {}
 
     /**
-     * The meta group. Its servers are those of one JetStream domain: gateways connect several clusters into one group,
-     * while leaf nodes with a domain of their own have another group.
+     * Assembles the meta group of one JetStream domain. Gateways join several clusters into one meta group, while leaf
+     * nodes with their own domain have a separate one.
      */
     static MetaGroup meta(List<Seen> seen, @Nullable String domain) {
         List<Seen> ours = seen.stream()
@@ -64,7 +62,6 @@ final class GroupReader {
         return members(seen.meta(), seen.state().name(), size(seen));
     }
 
-    /** The meta group as a server shows it. */
     static ServerState.MetaView view(JsonNode meta, ServerState.@Nullable MetaLog log) {
         int size = meta.path("cluster_size").asInt();
         int needed = meta.path("quorum_needed").asInt();
@@ -72,7 +69,7 @@ final class GroupReader {
                 leader(meta), size, needed, meta.path("rescue").asBoolean(), log);
     }
 
-    /** Adds the members that the raft group itself knows, if a server without a leader lists none. */
+    /** Adds the peers from RAFTZ to the {@code meta_cluster} of a JSZ reply, if that lists none. */
     static void complete(JsonNode meta, JsonNode group) {
         if (meta instanceof ObjectNode shown
                 && group.isObject()
@@ -86,16 +83,16 @@ final class GroupReader {
         }
     }
 
-    /** The server that this server names as leader, or null. */
+    /** Returns the leader that the reporting server names, or null. */
     static @Nullable ServerName leader(JsonNode group) {
         String leader = group.path("leader").asText("");
         return leader.isEmpty() ? null : new ServerName(leader);
     }
 
     /**
-     * The members, including the server itself.
+     * Returns the members of a group, including the reporting server.
      *
-     * @param size the configured number of members; a server that sees this many others is not a member
+     * @param size the configured number of members; a follower that lists this many others is not a member itself
      */
     static List<Member> members(JsonNode group, ServerName self, int size) {
         boolean leads = self.equals(leader(group));
@@ -107,7 +104,7 @@ final class GroupReader {
             members.add(member);
         }
         if (!listsSelf && (leads || members.size() < size)) {
-            members.add(new Member(self, self.peerId(), new Member.Now(leads, false, 0, Duration.ZERO)));
+            members.add(new Member(self, self.peerId(), Member.Now.withoutLag(leads)));
         }
         return members;
     }
@@ -125,7 +122,7 @@ final class GroupReader {
 
     private static Member.Now now(JsonNode replica, boolean believed) {
         if (!believed) {
-            return new Member.Now(false, false, 0, Duration.ZERO);
+            return Member.Now.withoutLag(/* current= */ false);
         }
         return new Member.Now(
                 replica.path("current").asBoolean(),

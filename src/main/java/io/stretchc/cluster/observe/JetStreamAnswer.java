@@ -13,11 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads a server's answer to JSZ. Its streams, which can be many thousands, are passed on one by one and not kept. */
+/**
+ * Parses a JSZ reply. The streams are handed over one by one and not kept: with 10,000 streams, the trees of several
+ * replies would take hundreds of megabytes.
+ */
 record JetStreamAnswer(JsonParser in, ServerName server, Consumer<StreamReport> streams) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The answer of the server with this name, without its streams. */
+    /** Passes each stream to the consumer, and returns the rest of the reply. */
     static JsonNode read(Reader text, ServerName server, Consumer<StreamReport> streams) throws IOException {
         try (JsonParser in = JSON.createParser(text)) {
             if (in.nextToken() != JsonToken.START_OBJECT) {
@@ -27,7 +30,7 @@ record JetStreamAnswer(JsonParser in, ServerName server, Consumer<StreamReport> 
         }
     }
 
-    /** The accounts of an answer, which contains one page of them. */
+    /** Returns the account names on one page of a reply. */
     static List<String> accounts(JsonNode answer) {
         JsonNode accounts = answer.path("data").path("account_details");
         return accounts.valueStream().map(JetStreamAnswer::account).toList();
@@ -48,7 +51,7 @@ record JetStreamAnswer(JsonParser in, ServerName server, Consumer<StreamReport> 
         return in.currentToken() == JsonToken.START_OBJECT ? object() : in.readValueAsTree();
     }
 
-    /** An account need not be named before its streams. */
+    /** Reads an object. Streams that precede the id of their account are buffered until it is known. */
     private ObjectNode object() throws IOException {
         ObjectNode object = JSON.createObjectNode();
         var held = new ArrayList<JsonNode>();

@@ -7,13 +7,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Reads the lists of the JetStream API, which come page by page. */
+/** Reads the paged listings of the JetStream API. */
 public final class JetStreamList {
     private static final int MOST_PAGES = 10_000;
 
     private JetStreamList() {}
 
-    /** A list was not told to its end. The message says why, as the end of a sentence. */
+    /** A listing could not be read to its end. The message says why, as the end of a sentence. */
     public static final class Unlisted extends Exception {
         private Unlisted(String why) {
             super(why);
@@ -21,12 +21,12 @@ public final class JetStreamList {
     }
 
     /**
-     * Reads a list to its end.
+     * Reads all pages of a listing.
      *
      * @param what the end of the subject, such as {@code STREAM.NAMES}
-     * @param key the key of the entries
-     * @param entry takes each entry
-     * @return the names of the entries that the server left out as {@code missing}, since they did not respond
+     * @param key the field that holds the entries
+     * @param entry receives each entry
+     * @return the names of the entries that the server reported as {@code missing}, because they did not respond
      */
     public static SortedSet<String> read(
             ClusterQuery account, String what, String key, Duration limit, Consumer<JsonNode> entry)
@@ -51,7 +51,7 @@ public final class JetStreamList {
         throw new Unlisted("the list has more than " + MOST_PAGES + " pages");
     }
 
-    /** The names in a list. */
+    /** Reads a listing of names, including those reported as {@code missing}. */
     public static SortedSet<String> names(ClusterQuery account, String what, String key, Duration limit)
             throws QueryFault, Unlisted {
         var names = new TreeSet<String>();
@@ -64,10 +64,12 @@ public final class JetStreamList {
         if (reply instanceof Reply.NobodyThere) {
             return "JetStream is not enabled for it";
         }
-        return reply instanceof Reply.TimedOut
-                ? "no answer in time, as without a meta leader"
-                : answer.path("error")
-                        .path("description")
-                        .asText(answer.isObject() ? "an error" : "the answer is not from a nats-server");
+        if (reply instanceof Reply.TimedOut) {
+            return "no answer in time, as without a meta leader";
+        }
+        if (!answer.isObject()) {
+            return "the answer is not from a nats-server";
+        }
+        return answer.path("error").path("description").asText("an error");
     }
 }

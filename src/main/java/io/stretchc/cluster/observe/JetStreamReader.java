@@ -1,15 +1,15 @@
 package io.stretchc.cluster.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.snapshot.ServerState.JetStream;
-import io.stretchc.cluster.snapshot.ServerState.Links;
 import io.stretchc.cluster.snapshot.ServerState.MetaLog;
-import io.stretchc.cluster.snapshot.ServerState.Usage;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.release.ServerFact;
 import java.io.IOException;
@@ -19,10 +19,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,303 +30,286 @@ import java.util.concurrent.locks.ReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks each server about its JetStream, a few servers at a time, page by page.
+ * Requests JSZ and the other monitoring endpoints from each server, a few servers at a time.
  *
- * @param configurations whether servers are also asked about the configuration that they run
+ * @param readsConfigurations whether VARZ, ACCOUNTZ, LEAFZ and ROUTEZ are requested too
  * @param cluster the cluster whose streams are read
- * @param domain the domain whose meta group is read
- * @param together shared by requests that are under way together; one that broke the connection is repeated alone
+ * @param domain the JetStream domain whose meta group is read
+ * @param requestLock parallel JSZ requests share the read lock; one that broke the connection is retried alone, under
+ *     the write lock
  */
 record JetStreamReader(
         ClusterQuery system,
-        Timeouts patience,
+        Timeouts timeouts,
         InstantSource clock,
-        boolean configurations,
+        boolean readsConfigurations,
         String cluster,
         @Nullable String domain,
         Collection<Gap> gaps,
-        ReadWriteLock together) {
-    /**
-     * The number of accounts in one answer. nats-server (2.9 to 2.15) pages JSZ by account and never within one, so an
-     * answer is always at least as large as its largest account.
-     */
-    private static final int PAGE = 20;
+        ReadWriteLock requestLock) {
+    /** nats-server (2.9 to 2.15) pages JSZ by account, so a reply is at least as large as its largest account. */
+    private static final int ACCOUNTS_PER_PAGE = 20;
 
-    private static final JsonNode NOTHING = MissingNode.getInstance();
+    private static final int MAX_PAGING_RESTARTS = 2;
+    private static final JsonNode MISSING = MissingNode.getInstance();
 
-    /**
-     * A server with what it told.
-     *
-     * @param meta how it shows the meta group; missing if it did not
-     */
-    record Seen(ServerState state, JsonNode meta) {
-        /**
-         * Puts together what a server told, each part of which may be missing.
-         *
-         * @param ping what it says about itself
-         * @param told whether it told all its streams
-         * @param jsz its answer about JetStream
-         * @param varz what it reports about the configuration that it runs
-         * @param accounts its accounts, and whether each has JetStream
-         * @param leafs the servers that are connected to it as leaf nodes; null if it did not tell
-         * @param routes its routes
-         */
-        static Seen of(
-                ServerState ping,
-                boolean told,
-                JsonNode jsz,
-                JsonNode varz,
-                SortedMap<String, Boolean> accounts,
-                @Nullable List<String> leafs,
-                JsonNode routes,
-                @Nullable MetaLog log) {
-            JsonNode data = jsz.path("data");
-            JsonNode meta = data.path("meta_cluster");
-            JetStream state = !told || jsz.has("error")
-                    ? JetStream.UNKNOWN
-                    : data.path("disabled").asBoolean() ? JetStream.DISABLED : JetStream.ENABLED;
-            var now = new ServerState.Now(
-                    ping.now().id(),
-                    ping.now().started(),
-                    varz.path("config_digest").textValue(),
-                    varz.path("config_load_time").textValue(),
-                    meta.isMissingNode() ? null : GroupReader.view(meta, log),
-                    new Usage(
-                            data.path("storage").asLong(),
-                            data.path("memory").asLong(),
-                            data.path("config").path("max_storage").asLong(),
-                            data.path("config").path("max_memory").asLong()),
-                    ReportedSettings.of(varz, accounts),
-                    links(ping.now().links(), varz, leafs, routes));
-            return new Seen(ping.with(state, now), meta);
-        }
-
-        private static @Nullable Links links(
-                @Nullable Links ping, JsonNode varz, @Nullable List<String> leafs, JsonNode routes) {
-            if (ping == null) {
-                return null;
-            }
-            List<String> ends = varz.findValuesAsText("tls_cert_not_after");
-            String first = ends.isEmpty() ? null : Collections.min(ends);
-            JsonNode slow = varz.path("slow_consumer_stats");
-            long closed = slow.path("routes").asLong() + slow.path("gateways").asLong();
-            return new Links(
-                    ping.at(), ping.routes(), ping.gateways(), leafs, first, closed, ServerAnswer.trips(routes));
-        }
-    }
-
-    /** What to ask of a server: as little as is needed, since thousands of streams make long answers. */
-    enum Wanted {
-        /** Everything about its streams and their consumers. */
-        ALL("\"accounts\":true,\"streams\":true,\"consumer\":true,\"config\":true"),
-        /** Only how many messages its copies have, and who leads. */
-        COPIES("\"accounts\":true,\"streams\":true");
-
-        private final String options;
-
-        Wanted(String options) {
-            this.options = options;
-        }
+    /** How much a JSZ request asks for. Thousands of streams make large replies. */
+    private enum Detail {
+        /** Streams and consumers, with their configurations. */
+        FULL,
+        /** Only the message counts and leaders of the replicas. */
+        REPLICAS,
+        /** No streams. */
+        META_GROUP
     }
 
     /**
-     * Asks all servers, and adds the streams of the cluster to the book. Leaders with less than another copy are asked again:
-     * while messages arrive, that is no fault of theirs.
+     * Queries all servers and adds the streams of the cluster to {@code streams}. A leader that seems to be behind a
+     * follower is queried again, because messages may have arrived between the two requests.
      */
-    List<Seen> read(List<ServerState> servers, StreamBook streams) throws QueryFault {
-        List<Seen> seen = read(servers, Wanted.ALL, streams);
-        SortedSet<ServerName> overtaken = streams.overtaken();
-        if (!overtaken.isEmpty()) {
-            var later = new StreamBook();
-            read(servers.stream().filter(s -> overtaken.contains(s.name())).toList(), Wanted.COPIES, later);
-            streams.renew(later);
+    List<Seen> readAll(List<ServerState> servers, StreamBook streams) throws QueryFault {
+        List<Seen> reports = readServers(servers, Detail.FULL, streams);
+        SortedSet<ServerName> leadersBehind = streams.overtaken();
+        if (!leadersBehind.isEmpty()) {
+            var secondReading = new StreamBook();
+            readServers(
+                    servers.stream()
+                            .filter(s -> leadersBehind.contains(s.name()))
+                            .toList(),
+                    Detail.REPLICAS,
+                    secondReading);
+            streams.renew(secondReading);
         }
-        return seen;
+        return reports;
     }
 
-    /** Reads the streams of connected clusters: they have the same meta group, which lists these streams, too. */
-    StreamBook elsewhere(List<ServerState> servers) throws QueryFault {
+    /** Reads the streams of connected clusters. They share the meta group, whose listings include their streams. */
+    StreamBook readConnectedClusters(List<ServerState> servers) throws QueryFault {
         var streams = new StreamBook();
         var tasks = new ArrayList<Callable<Seen>>();
-        servers.stream()
-                .filter(s -> !s.cluster().equals(cluster) && Objects.equals(s.domain(), domain))
-                .forEach(s -> tasks.add(() -> read(s, true, Wanted.COPIES, streams, List.of())));
-        atOnce(tasks, patience.parallel());
+        for (ServerState server : servers) {
+            if (!server.cluster().equals(cluster) && Objects.equals(server.domain(), domain)) {
+                tasks.add(() -> readServer(server, Detail.REPLICAS, streams, List.of()));
+            }
+        }
+        runInParallel(tasks, timeouts.parallel());
         return streams;
     }
 
-    private List<Seen> read(List<ServerState> servers, Wanted wanted, StreamBook streams) throws QueryFault {
-        var tasks = new ArrayList<Callable<Seen>>();
-        List<ServerName> here = servers.stream().map(ServerState::name).toList();
-        for (ServerState server : servers) {
-            boolean member = server.cluster().equals(cluster);
-            boolean ours = member || Objects.equals(server.domain(), domain);
-            tasks.add(() -> ours ? read(server, member, wanted, streams, here) : new Seen(server, NOTHING));
-        }
-        return atOnce(tasks, patience.parallel());
-    }
-
-    /** Asks several servers at the same time; the results are in the order of the tasks. */
-    static <T> List<T> atOnce(List<Callable<T>> tasks, int parallel) throws QueryFault {
+    /** Runs requests in parallel, and returns their results in the order of the tasks. */
+    static <T> List<T> runInParallel(List<Callable<T>> tasks, int parallelism) throws QueryFault {
         return Threads.together(
                 "observe",
-                parallel,
+                parallelism,
                 tasks,
                 QueryFault.class,
                 () -> QueryFault.lost("Interrupted while asking the servers."));
     }
 
-    private Seen read(ServerState server, boolean member, Wanted wanted, StreamBook streams, List<ServerName> here)
+    private List<Seen> readServers(List<ServerState> servers, Detail detail, StreamBook streams) throws QueryFault {
+        var tasks = new ArrayList<Callable<Seen>>();
+        List<ServerName> responding = servers.stream().map(ServerState::name).toList();
+        for (ServerState server : servers) {
+            if (server.cluster().equals(cluster)) {
+                tasks.add(() -> readServer(server, detail, streams, responding));
+            } else if (Objects.equals(server.domain(), domain)) {
+                tasks.add(() -> readServer(server, Detail.META_GROUP, streams, responding));
+            } else {
+                tasks.add(() -> new Seen(server, MISSING));
+            }
+        }
+        return runInParallel(tasks, timeouts.parallel());
+    }
+
+    private Seen readServer(ServerState server, Detail detail, StreamBook streams, List<ServerName> responding)
             throws QueryFault {
-        JsonNode first = page(server, 0, member ? wanted : null, streams, gaps);
-        if (first.isMissingNode()) {
-            boolean less = member && wanted == Wanted.ALL; // what it says about the meta group fits into any link
-            JsonNode group = less ? page(server, 0, null, streams, new ArrayList<>()) : first;
-            return Seen.of(server, false, group, NOTHING, new TreeMap<>(), null, NOTHING, null);
+        JsonNode jsz = readPage(server, 0, detail, streams, gaps);
+        if (jsz.isMissingNode()) {
+            // The short reply about the meta group may get through a link that the full one did not.
+            JsonNode metaOnly = detail == Detail.FULL
+                    ? readPage(server, 0, Detail.META_GROUP, streams, new ArrayList<>())
+                    : MISSING;
+            return ServerReplies.withoutStreams(server, metaOnly).toReport();
         }
-        var jetstream = new TreeSet<>(JetStreamAnswer.accounts(first));
-        boolean told = !member || rest(server, first, wanted, jetstream, streams);
-        if (wanted == Wanted.COPIES) {
-            return new Seen(server, NOTHING);
+        var jetStreamAccounts = new TreeSet<>(JetStreamAnswer.accounts(jsz));
+        boolean hasAllStreams =
+                detail == Detail.META_GROUP || readRemainingPages(server, jsz, detail, jetStreamAccounts, streams);
+        if (detail == Detail.REPLICAS) {
+            return new Seen(server, MISSING);
         }
-        Instant end = clock.instant().plus(patience.server());
-        JsonNode varz = configurations ? data(server, "VARZ", "{}", end) : NOTHING;
+
+        Instant deadline = clock.instant().plus(timeouts.server());
+        JsonNode varz = readsConfigurations ? requestData(server, "VARZ", "{}", deadline) : MISSING;
         var accounts = new TreeMap<String, Boolean>();
         if (!varz.isEmpty() && !ReportedSettings.operated(varz)) {
-            JsonNode all = data(server, "ACCOUNTZ", "{}", end).path("accounts");
-            all.forEach(a -> accounts.put(a.asText(), jetstream.contains(a.asText())));
-            varz = all.isMissingNode() ? NOTHING : varz; // a part would look like settings that were removed
+            JsonNode names = requestData(server, "ACCOUNTZ", "{}", deadline).path("accounts");
+            names.forEach(name -> accounts.put(name.asText(), jetStreamAccounts.contains(name.asText())));
+            if (names.isMissingNode()) {
+                varz = MISSING; // settings without accounts would suggest that the accounts were removed
+            }
         }
-        JsonNode linked = varz.path("leafnodes").asInt() > 0 ? data(server, "LEAFZ", "{}", end) : varz;
-        List<String> leafs = linked.isEmpty() ? null : ServerAnswer.names(linked.path("leafs"));
+        List<String> leafNodes = readLeafNodes(server, varz, deadline);
         JsonNode routes = varz.path("routes").asInt() > 0
-                ? data(server, "ROUTEZ", "{}", end).path("routes")
-                : NOTHING;
-        JsonNode meta = first.path("data").path("meta_cluster");
-        JsonNode group = group(server, meta, here, end);
-        GroupReader.complete(meta, group);
-        return Seen.of(server, told, first, varz, accounts, leafs, routes, log(server, group));
+                ? requestData(server, "ROUTEZ", "{}", deadline).path("routes")
+                : MISSING;
+        JsonNode meta = jsz.path("data").path("meta_cluster");
+        JsonNode raftGroup = readMetaRaftGroup(server, meta, responding, deadline);
+        GroupReader.complete(meta, raftGroup);
+        return new ServerReplies(
+                        server, hasAllStreams, jsz, varz, accounts, leafNodes, routes, parseMetaLog(server, raftGroup))
+                .toReport();
     }
 
-    /**
-     * Reads the pages after the first. Accounts can come and go meanwhile, so if some are missing, reading starts over
-     * once.
-     *
-     * @param accounts those that were read, to which the others are added
-     * @return whether all were told
-     */
-    private boolean rest(
-            ServerState server, JsonNode first, Wanted wanted, SortedSet<String> accounts, StreamBook streams)
+    /** Returns the names of the connected leaf nodes, or null if they are unknown. */
+    private @Nullable List<String> readLeafNodes(ServerState server, JsonNode varz, Instant deadline)
             throws QueryFault {
-        JsonNode last = first;
-        int rounds = 0;
-        int offset = PAGE;
-        while (accounts.size() < inAll(last) && rounds < 2) {
-            if (JetStreamAnswer.accounts(last).size() < PAGE) {
-                offset = 0;
-                rounds++;
-            }
-            last = page(server, offset, wanted, streams, gaps);
-            if (last.isMissingNode()) {
-                return false;
-            }
-            accounts.addAll(JetStreamAnswer.accounts(last));
-            offset += PAGE;
-        }
-        if (accounts.size() < inAll(last)) {
-            String text = "reported only " + accounts.size() + " of its " + inAll(last) + " accounts, repeatedly";
-            gaps.add(new Gap("server " + server.name(), text));
-        }
-        return accounts.size() >= inAll(last);
-    }
-
-    /** The number of accounts with JetStream on a server, of which an answer contains one page. */
-    private static int inAll(JsonNode answer) {
-        return answer.path("data").path("accounts").asInt();
-    }
-
-    /**
-     * Reads one page; missing if it could not be read.
-     *
-     * @param wanted null if only the meta group matters, which makes a short answer
-     * @param unread where to say that
-     */
-    private JsonNode page(
-            ServerState server, int offset, @Nullable Wanted wanted, StreamBook streams, Collection<Gap> unread)
-            throws QueryFault {
-        String payload =
-                wanted == null ? "{}" : "{" + wanted.options + ",\"offset\":" + offset + ",\"limit\":" + PAGE + "}";
-        Duration limit = wanted == null ? patience.known() : patience.answer();
-        Reply reply = ask(together.readLock(), server, payload, limit);
-        if (reply instanceof Reply.Lost) {
-            reply = ask(together.writeLock(), server, payload, limit);
-        }
-        String fault;
-        if (reply instanceof Reply.Answer answer) {
-            try {
-                JsonNode page = JetStreamAnswer.read(new StringReader(answer.text()), server.name(), streams::add);
-                JsonNode error = page.path("error");
-                if (page.has("error")) {
-                    String why = error.path("description").asText(error.asText("an error"));
-                    unread.add(new Gap("server " + server.name(), "reports nothing about its JetStream: " + why));
-                }
-                String id = page.path("server").path("id").asText();
-                if (page.has("error") || id.equals(server.now().id())) {
-                    return page;
-                }
-                fault = "its answer names another server";
-            } catch (IOException e) {
-                fault = "its answer about JetStream is not from a nats-server, or is cut off";
-            }
-        } else {
-            fault = reply instanceof Reply.Lost
-                    ? "the connection broke twice under its answer about its JetStream: the link is bad, or the"
-                            + " answer is larger than `max_pending` of the connected server"
-                    : "answered the census, but not the request about its JetStream";
-        }
-        unread.add(new Gap("server " + server.name(), fault));
-        return NOTHING;
-    }
-
-    private Reply ask(Lock turn, ServerState server, String payload, Duration limit) throws QueryFault {
-        turn.lock();
-        try {
-            return ServerAnswer.ask(system, server, "JSZ", payload, limit);
-        } finally {
-            turn.unlock();
-        }
-    }
-
-    /** What a server answers until then; missing if it does not. */
-    private JsonNode data(ServerState server, String what, String payload, Instant end) throws QueryFault {
-        Duration left = Duration.between(clock.instant(), end);
-        if (left.isNegative() || left.isZero()) {
-            return NOTHING;
-        }
-        Duration limit = left.compareTo(patience.answer()) < 0 ? left : patience.answer();
-        return ServerAnswer.ask(system, server, what, payload, limit).tree().path("data");
-    }
-
-    /**
-     * The meta group as the raft group itself sees it, where that matters: entries are not saved yet, or there is no
-     * leader; missing otherwise, and up to 2.9. Followers name a dead leader for some seconds.
-     */
-    private JsonNode group(ServerState server, JsonNode meta, List<ServerName> here, Instant end) throws QueryFault {
-        ServerName leader = GroupReader.leader(meta);
-        boolean matters = !meta.isMissingNode()
-                && (leader == null
-                        || !here.contains(leader)
-                        || meta.path("snapshot").path("pending_entries").asLong() > 0);
-        return matters ? data(server, "RAFTZ", "{\"group\":\"_meta_\"}", end).findPath("_meta_") : NOTHING;
-    }
-
-    /** The log of the group. Up to 2.11, an empty server votes like any other, and nothing depends on the log. */
-    private static @Nullable MetaLog log(ServerState server, JsonNode group) {
-        if (!group.isObject() || !ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(server.version())) {
+        if (varz.isEmpty()) {
             return null;
         }
-        long saved = Math.max(0, group.path("wal").path("first_seq").asLong() - 1);
-        long unsaved = Math.max(0, group.path("applied").asLong() - saved);
-        return new MetaLog(group.path("pindex").asLong(), unsaved);
+        if (varz.path("leafnodes").asInt() <= 0) {
+            return List.of();
+        }
+        JsonNode leafz = requestData(server, "LEAFZ", "{}", deadline);
+        return leafz.isEmpty() ? null : ServerAnswer.names(leafz.path("leafs"));
+    }
+
+    /**
+     * Reads the pages after the first. Accounts that are created or deleted meanwhile shift the pages, so paging restarts
+     * if accounts are missing at the end.
+     *
+     * @param accounts the accounts read so far, to which the others are added
+     * @return whether all accounts were read
+     */
+    private boolean readRemainingPages(
+            ServerState server, JsonNode firstPage, Detail detail, SortedSet<String> accounts, StreamBook streams)
+            throws QueryFault {
+        JsonNode page = firstPage;
+        int restarts = 0;
+        int offset = ACCOUNTS_PER_PAGE;
+        while (accounts.size() < totalAccounts(page) && restarts < MAX_PAGING_RESTARTS) {
+            if (JetStreamAnswer.accounts(page).size() < ACCOUNTS_PER_PAGE) {
+                offset = 0;
+                restarts++;
+            }
+            page = readPage(server, offset, detail, streams, gaps);
+            if (page.isMissingNode()) {
+                return false;
+            }
+            accounts.addAll(JetStreamAnswer.accounts(page));
+            offset += ACCOUNTS_PER_PAGE;
+        }
+        if (accounts.size() < totalAccounts(page)) {
+            gaps.add(Gap.ofServer(
+                    server.name(),
+                    "reported only " + accounts.size() + " of its " + totalAccounts(page) + " accounts, repeatedly"));
+            return false;
+        }
+        return true;
+    }
+
+    private static int totalAccounts(JsonNode page) {
+        return page.path("data").path("accounts").asInt();
+    }
+
+    /** Reads one page of JSZ. On failure, adds the reason to {@code failures} and returns a missing node. */
+    private JsonNode readPage(
+            ServerState server, int offset, Detail detail, StreamBook streams, Collection<Gap> failures)
+            throws QueryFault {
+        String payload = jszRequest(detail, offset);
+        Duration timeout = detail == Detail.META_GROUP ? timeouts.known() : timeouts.answer();
+        Reply reply = requestJsz(requestLock.readLock(), server, payload, timeout);
+        if (reply instanceof Reply.Lost) {
+            reply = requestJsz(requestLock.writeLock(), server, payload, timeout);
+        }
+        if (reply instanceof Reply.Answer answer) {
+            return parsePage(server, answer.text(), streams, failures);
+        }
+        String reason = reply instanceof Reply.Lost
+                ? "the connection broke twice under its answer about its JetStream: the link is bad, or the"
+                        + " answer is larger than `max_pending` of the connected server"
+                : "answered the census, but not the request about its JetStream";
+        failures.add(Gap.ofServer(server.name(), reason));
+        return MISSING;
+    }
+
+    private static String jszRequest(Detail detail, int offset) {
+        if (detail == Detail.META_GROUP) {
+            return "{}";
+        }
+        ObjectNode request =
+                JsonNodeFactory.instance.objectNode().put("accounts", true).put("streams", true);
+        if (detail == Detail.FULL) {
+            request.put("consumer", true).put("config", true);
+        }
+        return JsonText.line(request.put("offset", offset).put("limit", ACCOUNTS_PER_PAGE));
+    }
+
+    private static JsonNode parsePage(ServerState server, String text, StreamBook streams, Collection<Gap> failures) {
+        JsonNode page;
+        try {
+            page = JetStreamAnswer.read(new StringReader(text), server.name(), streams::add);
+        } catch (IOException e) {
+            failures.add(
+                    Gap.ofServer(server.name(), "its answer about JetStream is not from a nats-server, or is cut off"));
+            return MISSING;
+        }
+        if (page.has("error")) {
+            JsonNode error = page.path("error");
+            String description = error.path("description").asText(error.asText("an error"));
+            failures.add(Gap.ofServer(server.name(), "reports nothing about its JetStream: " + description));
+            return page;
+        }
+        if (!page.path("server").path("id").asText().equals(server.now().id())) {
+            failures.add(Gap.ofServer(server.name(), "its answer names another server"));
+            return MISSING;
+        }
+        return page;
+    }
+
+    private Reply requestJsz(Lock lock, ServerState server, String payload, Duration timeout) throws QueryFault {
+        lock.lock();
+        try {
+            return ServerAnswer.ask(system, server, "JSZ", payload, timeout);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the {@code data} of an endpoint's reply, or a missing node if none arrives before the deadline. */
+    private JsonNode requestData(ServerState server, String endpoint, String payload, Instant deadline)
+            throws QueryFault {
+        Duration remaining = Duration.between(clock.instant(), deadline);
+        if (remaining.isNegative() || remaining.isZero()) {
+            return MISSING;
+        }
+        return ServerAnswer.ask(system, server, endpoint, payload, Timeouts.min(remaining, timeouts.answer()))
+                .tree()
+                .path("data");
+    }
+
+    /**
+     * Requests RAFTZ for the meta group if it has no reachable leader (followers name a dead one for some seconds), or has
+     * entries that are not in a Raft snapshot yet. Returns a missing node otherwise, and up to 2.9, which lack RAFTZ.
+     */
+    private JsonNode readMetaRaftGroup(ServerState server, JsonNode meta, List<ServerName> responding, Instant deadline)
+            throws QueryFault {
+        ServerName leader = GroupReader.leader(meta);
+        boolean hasLeader = leader != null && responding.contains(leader);
+        boolean hasPendingEntries =
+                meta.path("snapshot").path("pending_entries").asLong() > 0;
+        if (meta.isMissingNode() || (hasLeader && !hasPendingEntries)) {
+            return MISSING;
+        }
+        return requestData(server, "RAFTZ", "{\"group\":\"_meta_\"}", deadline).findPath("_meta_");
+    }
+
+    /** Returns null up to 2.11, where an empty server votes like any other and nothing depends on the log. */
+    private static @Nullable MetaLog parseMetaLog(ServerState server, JsonNode raftGroup) {
+        if (!raftGroup.isObject() || !ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(server.version())) {
+            return null;
+        }
+        long compacted = Math.max(0, raftGroup.path("wal").path("first_seq").asLong() - 1);
+        long unsaved = Math.max(0, raftGroup.path("applied").asLong() - compacted);
+        return new MetaLog(raftGroup.path("pindex").asLong(), unsaved);
     }
 }

@@ -2,6 +2,7 @@ package io.stretchc.cluster.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ClusterSnapshot.Group;
@@ -10,6 +11,7 @@ import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.JsonText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -28,200 +30,254 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which members keep up with their leaders. While clients write, a member across a link is some entries behind at
- * every look. It keeps up if it soon has what its leader had at the first look. This looks again, at most three times and
- * within a second, at the servers of groups with a member that was behind, and only at what they have.
+ * Determines which lagging members keep up with their leaders. Under load, a member in another site is some entries
+ * behind at every observation. It keeps up if it soon reaches the position that its leader had at first. The probe
+ * queries the affected servers again, at most three times within a second.
  */
-record LaterLook(ClusterQuery system, Timeouts patience) {
-    /** The pauses before the looks: entries need time to travel. */
+record LaterLook(ClusterQuery system, Timeouts timeouts) {
+    /** The pause before each round, during which entries can replicate. */
     private static final List<Duration> PAUSES =
             List.of(Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofMillis(500));
 
     /**
-     * How far a member is. Nothing but progress changes it.
+     * The position of a member in its group.
      *
-     * @param last the last sequence of a stream; the last delivery of a consumer; the last entry of the meta group
-     * @param floor the ack floor of a consumer
-     * @param held the number of messages that a stream holds, or that wait for a consumer's acks
+     * @param last the last sequence of a stream, the last delivery of a consumer, or the last entry of the meta group
+     * @param ackFloor that of a consumer; otherwise 0
+     * @param messages the messages of a stream, or the pending acks of a consumer; only used to notice activity
      */
-    private record Place(long last, long floor, long held) {
-        static Place of(StreamState.Copy copy) {
-            return new Place(copy.lastSequence(), 0, copy.messages());
+    private record Position(long last, long ackFloor, long messages) {
+        static Position of(StreamState.Copy replica) {
+            return new Position(replica.lastSequence(), 0, replica.messages());
         }
 
-        static Place of(ConsumerState.Now now) {
-            return new Place(now.deliveredConsumer(), now.ackFloor(), now.ackPending());
+        static Position of(ConsumerState.Now consumer) {
+            return new Position(consumer.deliveredConsumer(), consumer.ackFloor(), consumer.ackPending());
         }
 
-        boolean reaches(Place other) {
-            return last >= other.last && floor >= other.floor;
+        static Position ofRaftIndex(long index) {
+            return new Position(index, 0, 0);
         }
-    }
 
-    /** A server as a member of a group. */
-    private record Part(Group group, String peer) {}
-
-    /** What one look found: how far each member is, and which of them its leader calls current, with nothing missing. */
-    private record Found(Map<Part, Place> places, Set<Part> current) {
-        void add(Group group, String peer, Place place, boolean leads, List<Member> members) {
-            places.put(new Part(group, peer), place);
-            members.stream().filter(m -> leads && m.standsStill()).forEach(m -> current.add(new Part(group, m.peer())));
+        boolean hasReached(Position other) {
+            return last >= other.last && ackFloor >= other.ackFloor;
         }
     }
 
-    /** A member that was behind, and what the leader of its group had first. */
-    private record Late(
+    private record MemberId(Group group, String peer) {}
+
+    /** The results of one round: the position of each member, and the members that their leader reports without lag. */
+    private record Round(Map<MemberId, Position> positions, Set<MemberId> upToDate) {
+        void addPosition(Group group, String peer, Position position) {
+            positions.put(new MemberId(group, peer), position);
+        }
+
+        void addLeaderView(Group group, List<Member> members) {
+            members.stream().filter(Member::standsStill).forEach(m -> upToDate.add(new MemberId(group, m.peer())));
+        }
+    }
+
+    /**
+     * A member that is behind.
+     *
+     * @param target the first known position of its leader, which it must reach; null until there is one
+     */
+    private record Laggard(
             Group group,
             ServerState server,
             ServerState leader,
-            @Nullable Place first) {
-        Part part() {
-            return new Part(group, server.peer());
+            @Nullable Position target) {
+        MemberId id() {
+            return new MemberId(group, server.peer());
+        }
+
+        boolean isInMetaGroup() {
+            return group.equals(Group.META);
         }
     }
 
-    /** The same snapshot, in which each member that was behind tells whether it keeps up. */
-    ClusterSnapshot judge(ClusterSnapshot seen) throws QueryFault {
-        List<Late> behind = behind(seen);
-        var keeps = new HashMap<Part, Boolean>();
-        behind.forEach(l -> keeps.put(l.part(), false));
-        for (int i = 0; i < PAUSES.size() && !behind.isEmpty(); i++) {
+    /** Returns the snapshot with {@code keepsUp} set for each member that was behind. */
+    ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
+        List<Laggard> laggards = findLaggards(snapshot);
+        if (laggards.isEmpty()) {
+            return snapshot;
+        }
+        var keepsUp = new HashMap<MemberId, Boolean>();
+        laggards.forEach(laggard -> keepsUp.put(laggard.id(), false));
+        for (int i = 0; i < PAUSES.size() && !laggards.isEmpty(); i++) {
             system.pause(PAUSES.get(i));
-            Found found = look(behind);
-            var still = new ArrayList<Late>();
-            for (Late l : behind) {
-                Place later = found.places().get(new Part(l.group(), l.leader().peer()));
-                Place first = l.first() == null ? later : l.first();
-                Place has = found.places().get(l.part());
-                boolean moves = found.current().contains(l.part()) || !Objects.equals(later, first);
-                if (first != null && later != null && has != null && has.reaches(first) && moves) {
-                    keeps.put(l.part(), true);
+            Round round = queryPositions(laggards);
+            var stillBehind = new ArrayList<Laggard>();
+            for (Laggard laggard : laggards) {
+                Position leader = round.positions()
+                        .get(new MemberId(laggard.group(), laggard.leader().peer()));
+                Position target = laggard.target() == null ? leader : laggard.target();
+                Position position = round.positions().get(laggard.id());
+                boolean hasReachedTarget =
+                        target != null && leader != null && position != null && position.hasReached(target);
+                // In an idle group, load does not explain a lag, so the leader must also report none.
+                boolean isGroupActive = !Objects.equals(leader, target);
+                if (hasReachedTarget && (isGroupActive || round.upToDate().contains(laggard.id()))) {
+                    keepsUp.put(laggard.id(), true);
                 } else {
-                    still.add(new Late(l.group(), l.server(), l.leader(), first));
+                    stillBehind.add(new Laggard(laggard.group(), laggard.server(), laggard.leader(), target));
                 }
             }
-            behind = still;
+            laggards = stillBehind;
         }
-        return keeps.isEmpty()
-                ? seen
-                : seen.replacing((group, m) -> {
-                    Boolean does = keeps.get(new Part(group, m.peer()));
-                    return does == null ? m : m.keepingUp(does);
-                });
+        return snapshot.replacing((group, member) -> {
+            Boolean result = keepsUp.get(new MemberId(group, member.peer()));
+            return result == null ? member : member.keepingUp(result);
+        });
     }
 
-    private static List<Late> behind(ClusterSnapshot seen) {
-        var start = new Start(
-                seen.members().stream()
-                        .filter(s -> s.jetstream() == ServerState.JetStream.ENABLED)
-                        .collect(Collectors.toMap(ServerState::name, s -> s, (one, other) -> other)),
-                new ArrayList<>());
-        start.add(Group.META, seen.meta().now().leader(), null, seen.meta().members(), Map.of());
-        for (StreamState s : seen.streams()) {
-            var held = new HashMap<String, Place>();
-            s.now().copies().forEach(c -> held.put(c.server().peerId(), Place.of(c)));
-            ServerName leader = s.now().leader();
-            Place first = leader == null ? null : held.get(leader.peerId());
-            start.add(new Group(s.account(), s.name(), ""), leader, first, s.members(), held);
-            for (ConsumerState c : s.consumers()) {
-                if (c.now() != null) {
-                    var group = new Group(s.account(), s.name(), c.name());
-                    start.add(group, c.now().leader(), Place.of(c.now()), c.members(), Map.of());
+    private static List<Laggard> findLaggards(ClusterSnapshot snapshot) {
+        Map<ServerName, ServerState> servers = snapshot.members().stream()
+                .filter(s -> s.jetstream() == ServerState.JetStream.ENABLED)
+                .collect(Collectors.toMap(ServerState::name, s -> s, (first, second) -> second));
+        var finder = new LaggardFinder(servers, new ArrayList<>());
+        finder.scan(
+                Group.META,
+                snapshot.meta().now().leader(),
+                null,
+                snapshot.meta().members(),
+                Map.of());
+        for (StreamState stream : snapshot.streams()) {
+            var positions = new HashMap<String, Position>();
+            stream.now()
+                    .copies()
+                    .forEach(replica -> positions.put(replica.server().peerId(), Position.of(replica)));
+            ServerName leader = stream.now().leader();
+            Position target = leader == null ? null : positions.get(leader.peerId());
+            finder.scan(new Group(stream.account(), stream.name(), ""), leader, target, stream.members(), positions);
+            for (ConsumerState consumer : stream.consumers()) {
+                ConsumerState.Now now = consumer.now();
+                if (now != null) {
+                    var group = new Group(stream.account(), stream.name(), consumer.name());
+                    finder.scan(group, now.leader(), Position.of(now), consumer.members(), Map.of());
                 }
             }
         }
-        return start.behind();
+        return finder.laggards();
     }
 
-    /** The servers that answer, and those of their members that are behind at the first look. */
-    private record Start(Map<ServerName, ServerState> servers, List<Late> behind) {
-        /** Leaders call a new replica current as soon as it knows the entries, while it still fetches the messages. */
-        void add(
+    /** Collects the lagging members that can be probed: both they and their leader are on the given servers. */
+    private record LaggardFinder(Map<ServerName, ServerState> servers, List<Laggard> laggards) {
+        void scan(
                 Group group,
-                @Nullable ServerName name,
-                @Nullable Place first,
+                @Nullable ServerName leaderName,
+                @Nullable Position target,
                 List<Member> members,
-                Map<String, Place> held) {
-            ServerState leader = name == null ? null : servers.get(name);
-            for (Member m : members) {
-                Place has = held.get(m.peer());
-                boolean late = !m.standsStill() || (has != null && first != null && !has.reaches(first));
-                ServerState server = m.name() == null ? null : servers.get(m.name());
-                if (late && leader != null && server != null && !m.is(leader.name())) {
-                    behind.add(new Late(group, server, leader, first));
+                Map<String, Position> positions) {
+            ServerState leader = leaderName == null ? null : servers.get(leaderName);
+            if (leader == null) {
+                return;
+            }
+            for (Member member : members) {
+                // Leaders report a new replica as current once it has the Raft entries, while it still fetches
+                // messages.
+                Position position = positions.get(member.peer());
+                boolean lacksMessages = position != null && target != null && !position.hasReached(target);
+                ServerState server = member.name() == null ? null : servers.get(member.name());
+                if (server != null && !member.is(leader.name()) && (lacksMessages || !member.standsStill())) {
+                    laggards.add(new Laggard(group, server, leader, target));
                 }
             }
         }
     }
 
-    private Found look(List<Late> behind) throws QueryFault {
-        var accounts = new LinkedHashMap<ServerState, SortedSet<String>>();
-        behind.stream()
-                .filter(l -> !l.group().equals(Group.META))
-                .forEach(l -> List.of(l.leader(), l.server())
-                        .forEach(s -> accounts.computeIfAbsent(s, n -> new TreeSet<>())
-                                .add(l.group().account())));
-        boolean consumers = behind.stream().anyMatch(l -> !l.group().consumer().isEmpty());
-        var found = new Found(new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet());
-        var tasks = new ArrayList<Callable<Boolean>>();
-        accounts.forEach((server, some) -> tasks.add(() -> streams(server, some, consumers, found)));
-        behind.stream()
-                .filter(l -> l.group().equals(Group.META))
-                .limit(1)
-                .forEach(l -> tasks.add(() -> meta(l.leader(), found)));
-        JetStreamReader.atOnce(tasks, patience.parallel());
-        return found;
-    }
-
-    private boolean streams(ServerState server, SortedSet<String> accounts, boolean consumers, Found found)
-            throws QueryFault {
-        String one =
-                accounts.size() == 1 ? "\"account\":" + JsonNodeFactory.instance.textNode(accounts.first()) + "," : "";
-        Reply reply =
-                ask(server, "JSZ", "{" + one + "\"accounts\":true,\"streams\":true,\"consumer\":" + consumers + "}");
-        if (!(reply instanceof Reply.Answer answer)) {
-            return false;
-        }
-        try {
-            JetStreamAnswer.read(new StringReader(answer.text()), server.name(), report -> {
-                var stream = new Group(report.account(), report.name(), "");
-                found.add(stream, server.peer(), Place.of(report.copy()), report.leads(), report.members());
-                for (StreamReport.ConsumerReport c : report.consumers()) {
-                    ConsumerState state = c.state();
-                    var consumer = new Group(report.account(), report.name(), state.name());
-                    found.add(consumer, server.peer(), Place.of(c.at()), state.now() != null, state.members());
+    private Round queryPositions(List<Laggard> laggards) throws QueryFault {
+        var accountsByServer = new LinkedHashMap<ServerState, SortedSet<String>>();
+        for (Laggard laggard : laggards) {
+            if (!laggard.isInMetaGroup()) {
+                for (ServerState server : List.of(laggard.leader(), laggard.server())) {
+                    accountsByServer
+                            .computeIfAbsent(server, s -> new TreeSet<>())
+                            .add(laggard.group().account());
                 }
-            });
-            return true;
-        } catch (IOException e) {
-            return false;
+            }
+        }
+        boolean withConsumers =
+                laggards.stream().anyMatch(l -> !l.group().consumer().isEmpty());
+        var round = new Round(new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet());
+        var tasks = new ArrayList<Callable<Round>>();
+        accountsByServer.forEach((server, accounts) -> tasks.add(() -> {
+            queryStreams(server, jszRequest(accounts).put("consumer", withConsumers), round);
+            return round;
+        }));
+        laggards.stream()
+                .filter(Laggard::isInMetaGroup)
+                .findFirst()
+                .ifPresent(laggard -> tasks.add(() -> {
+                    queryMetaGroup(laggard.leader(), round);
+                    return round;
+                }));
+        JetStreamReader.runInParallel(tasks, timeouts.parallel());
+        return round;
+    }
+
+    /** JSZ can be restricted to one account, but not to several. */
+    private static ObjectNode jszRequest(SortedSet<String> accounts) {
+        ObjectNode request = JsonNodeFactory.instance.objectNode();
+        if (accounts.size() == 1) {
+            request.put("account", accounts.first());
+        }
+        return request.put("accounts", true).put("streams", true);
+    }
+
+    private void queryStreams(ServerState server, ObjectNode request, Round round) throws QueryFault {
+        if (request(server, "JSZ", JsonText.line(request)) instanceof Reply.Answer answer) {
+            try {
+                JetStreamAnswer.read(
+                        new StringReader(answer.text()), server.name(), report -> addStream(server, report, round));
+            } catch (IOException e) {
+                // A member without a position does not count as keeping up.
+            }
         }
     }
 
-    /** Servers before 2.10.18 do not tell how far the members of the meta group are, but only which of them are current. */
-    private boolean meta(ServerState leader, Found found) throws QueryFault {
-        JsonNode group = ask(leader, "RAFTZ", "{\"group\":\"_meta_\"}")
+    private static void addStream(ServerState server, StreamReport report, Round round) {
+        var stream = new Group(report.account(), report.name(), "");
+        round.addPosition(stream, server.peer(), Position.of(report.copy()));
+        if (report.leads()) {
+            round.addLeaderView(stream, report.members());
+        }
+        for (StreamReport.ConsumerReport consumer : report.consumers()) {
+            var group =
+                    new Group(report.account(), report.name(), consumer.state().name());
+            round.addPosition(group, server.peer(), Position.of(consumer.at()));
+            if (consumer.state().now() != null) {
+                round.addLeaderView(group, consumer.state().members());
+            }
+        }
+    }
+
+    private void queryMetaGroup(ServerState leader, Round round) throws QueryFault {
+        JsonNode raftGroup = request(leader, "RAFTZ", "{\"group\":\"_meta_\"}")
                 .tree()
                 .path("data")
                 .findPath("_meta_");
-        long committed = group.path("committed").asLong();
+        long committed = raftGroup.path("committed").asLong();
         if (committed > 0) {
-            found.add(Group.META, leader.peer(), new Place(committed, 0, 0), false, List.of());
-            group.path("peers").properties().forEach(p -> {
-                long at = p.getValue().path("last_replicated_index").asLong();
-                var member = new Member(null, p.getKey(), new Member.Now(at >= committed, false, 0, Duration.ZERO));
-                found.add(Group.META, p.getKey(), new Place(at, 0, 0), true, List.of(member));
-            });
-            return true;
+            round.addPosition(Group.META, leader.peer(), Position.ofRaftIndex(committed));
+            for (Map.Entry<String, JsonNode> peer : raftGroup.path("peers").properties()) {
+                long replicated = peer.getValue().path("last_replicated_index").asLong();
+                round.addPosition(Group.META, peer.getKey(), Position.ofRaftIndex(replicated));
+                if (replicated >= committed) {
+                    round.upToDate().add(new MemberId(Group.META, peer.getKey()));
+                }
+            }
+            return;
         }
-        JsonNode meta = ask(leader, "JSZ", "{}").tree().path("data").path("meta_cluster");
+        // Servers before 2.10.18 report no positions for the meta group, only which members are current.
+        JsonNode meta = request(leader, "JSZ", "{}").tree().path("data").path("meta_cluster");
         List<Member> members = GroupReader.members(
                 meta, leader.name(), meta.path("cluster_size").asInt());
-        members.forEach(m -> found.add(Group.META, m.peer(), new Place(0, 0, 0), true, members));
-        return true;
+        members.forEach(member -> round.addPosition(Group.META, member.peer(), Position.ofRaftIndex(0)));
+        round.addLeaderView(Group.META, members);
     }
 
-    private Reply ask(ServerState server, String what, String payload) throws QueryFault {
-        return ServerAnswer.ask(system, server, what, payload, patience.answer());
+    private Reply request(ServerState server, String endpoint, String payload) throws QueryFault {
+        return ServerAnswer.ask(system, server, endpoint, payload, timeouts.answer());
     }
 }

@@ -11,10 +11,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams that the meta leader lists, by account; contains only accounts that could be asked.
+ * What the meta leader lists, for the accounts that could be queried.
  *
- * @param consumers the consumers that it lists, by account and stream; contains only streams that were asked about
- * @param refused the reasons that servers give for not serving streams that they have, by account and stream
+ * @param all stream names by account
+ * @param consumers consumer names by account and stream; only for streams with an unreachable member
+ * @param refused why servers do not serve a stream that they have, by account and stream
  */
 record Listed(
         SortedMap<String, SortedSet<String>> all,
@@ -22,12 +23,12 @@ record Listed(
         SortedMap<String, SortedMap<String, String>> refused) {
     static final Listed NOTHING = new Listed(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
-    /** Returns whether there are streams of which the book has no copy. */
+    /** Returns whether a listed stream has no replica in the given reading. */
     boolean beyond(StreamBook book) {
         return all.entrySet().stream().anyMatch(e -> !book.streams(e.getKey()).containsAll(e.getValue()));
     }
 
-    /** The same without the streams of another book. */
+    /** Returns this listing without the streams of the given reading. */
     Listed without(StreamBook others) {
         var left = new TreeMap<String, SortedSet<String>>();
         all.forEach((account, names) -> {
@@ -38,13 +39,13 @@ record Listed(
         return new Listed(left, consumers, refused);
     }
 
-    /** A stream without a copy; servers may say why they do not serve it. */
+    /** Returns the state of a listed stream for which no server reports a replica. */
     StreamState.Now unseen(String account, String stream) {
         String reason = refused.getOrDefault(account, new TreeMap<>()).get(stream);
-        return new StreamState.Now(true, null, List.of(), reason, List.of());
+        return new StreamState.Now(/* listed= */ true, null, List.of(), reason, List.of());
     }
 
-    /** The consumers of a stream that the meta leader lists, except those that were seen. */
+    /** Returns the listed consumers of a stream that are not among the observed ones. */
     List<ConsumerState> unseen(String account, String stream, Map<String, ?> seen) {
         return consumers.getOrDefault(account, new TreeMap<>()).getOrDefault(stream, new TreeSet<>()).stream()
                 .filter(name -> !seen.containsKey(name))
@@ -52,7 +53,7 @@ record Listed(
                 .toList();
     }
 
-    /** Returns whether the meta leader lists a stream; null if its account could not be asked. */
+    /** Returns whether the meta leader lists a stream; null if its account could not be queried. */
     @Nullable
     Boolean lists(String account, String stream) {
         SortedSet<String> names = all.get(account);

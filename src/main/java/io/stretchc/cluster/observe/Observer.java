@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.stretchc.cluster.observe.ClusterQuery.Doorkeeper;
-import io.stretchc.cluster.observe.JetStreamReader.Seen;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,10 +31,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes a live cluster over the system account: first a roll-call of all servers, then the answer of each server
- * about its JetStream and its copies of streams, then, for accounts with a login, the streams that the meta leader
- * lists. Anything that cannot be seen is recorded as a gap; only a cluster that cannot be asked at all is a fault.
- * Changes nothing.
+ * Observes a live cluster without changing it. An observation has four phases:
+ *
+ * <ol>
+ *   <li>Ping all servers over the system account, to find out which are running.
+ *   <li>Request each server's JetStream state and replicas ({@link JetStreamReader}).
+ *   <li>For accounts with credentials, list the streams that the meta leader knows ({@link AccountLists}).
+ *   <li>Check whether lagging members keep up with their leaders ({@link LaterLook}).
+ * </ol>
+ *
+ * <p>What cannot be observed is recorded as a {@link Gap}. Only a cluster that cannot be queried at all causes an
+ * exception.
  */
 public final class Observer {
     private final ClusterQuery system;
@@ -44,7 +51,7 @@ public final class Observer {
     private Timeouts patience;
 
     /**
-     * An observer.
+     * Creates an observer.
      *
      * @param system a connection to the system account
      * @param accounts connections to other accounts, by name
@@ -58,9 +65,8 @@ public final class Observer {
     }
 
     /**
-     * Makes the observer ask neither servers about their configuration (one more request to each, with a long answer) nor
-     * the meta leader for consumers without a copy on an answering server (one more request for each stream with a silent
-     * member). A caller that polls for something else needs neither.
+     * Switches to the cheaper observation for callers that poll. It omits the servers' configurations (one large reply
+     * per server) and the consumers without a reachable replica (one request per degraded stream).
      */
     public Observer withoutConfigurations() {
         configurations = false;
@@ -68,13 +74,14 @@ public final class Observer {
     }
 
     /**
-     * Observes the cluster that the topology names, or else the one of the connected server. If a server does not answer
-     * although the meta leader just heard of it, this looks once more, over another server, when the leader would have
-     * heard again: the server may have died a moment ago. Who polls looks again anyway, and does not wait.
+     * Observes the expected cluster, or else that of the connected server. If a server does not respond although the
+     * meta leader has just heard from it, it may have died a moment ago, or the connected server may miss its replies.
+     * This method then reconnects, waits until the heartbeat has expired, and observes once more. A polling observer
+     * does not wait.
      */
     public ClusterSnapshot observe(Expected expected) throws QueryFault {
         ClusterSnapshot seen = timed(expected);
-        // how long the meta leader may go on counting servers that do not answer
+        // How long the meta leader's last heartbeats still vouch for servers that did not respond.
         Duration doubt = seen.meta().members().stream()
                 .filter(m -> m.name() != null
                         && seen.server(m.name()).filter(s -> !s.greetedOnly()).isEmpty())
@@ -95,14 +102,14 @@ public final class Observer {
         return again.servers().size() < seen.servers().size() ? seen : again;
     }
 
-    /** Returns whether a server says which accounts it has, and this one is not among them. */
+    /** Returns whether a server reports its accounts, and the given one is not among them. */
     public static boolean lacks(ServerState server, String account) {
         String settings = server.now().settings();
         JsonNode accounts = JsonText.tree(settings == null ? "{}" : settings).path("accounts");
         return !accounts.isEmpty() && !accounts.has(account);
     }
 
-    /** Looks, and waits less from then on if somebody did not answer: each further look would take as long again. */
+    /** Observes once. If a request timed out, shortens the timeouts, so that later observations are not as slow. */
     private ClusterSnapshot timed(Expected expected) throws QueryFault {
         Instant begun = clock.instant();
         ClusterSnapshot seen = look(expected);
@@ -120,38 +127,53 @@ public final class Observer {
         }
         List<Doorkeeper> doors = system.doorkeepers();
         answered.addAll(late(others(doors, answered), expected, gaps));
-        expected.missing(answered).forEach(n -> gaps.add(new Gap("server " + n, "did not answer")));
-        String here = system.serverId();
-        String cluster = expected.cluster(answered, s -> s.now().id().equals(here));
+        expected.missing(answered).forEach(name -> gaps.add(Gap.ofServer(name, "did not answer")));
+        String connectedId = system.serverId();
+        String cluster = expected.cluster(answered, s -> s.now().id().equals(connectedId));
         String domain = domain(answered, cluster);
-        var streams = new StreamBook();
+
         var reader = new JetStreamReader(
-                system, patience, clock, configurations, cluster, domain, gaps, new ReentrantReadWriteLock(true));
-        var seen = new ArrayList<>(reader.read(answered, streams));
-        seen.removeIf(s -> system.gone(s.state().now().id()));
-        boolean led = !GroupReader.meta(seen, domain).now().claims().isEmpty();
-        Set<String> peers = seen.stream().map(s -> s.state().peer()).collect(Collectors.toSet());
-        var lists = new AccountLists(accounts, patience, led);
-        AccountLists.Look look = lists.read(streams, led && configurations ? peers : null, gaps, () -> {
-            var again = new StreamBook();
-            List<Seen> later = reader.read(answered, again);
-            seen.clear(); // who told everything before may not have done so now
-            later.stream().filter(s -> !system.gone(s.state().now().id())).forEach(seen::add);
-            return again;
-        });
-        gaps.addAll(look.copies().gaps());
-        List<ServerState> servers = Stream.concat(
-                        seen.stream().map(Seen::state), apart(others(doors, answered), expected, gaps).stream())
-                .toList();
-        Listed listed =
-                look.listed().beyond(look.copies()) ? look.listed().without(reader.elsewhere(answered)) : look.listed();
-        List<StreamState> found = look.copies().states(listed);
-        return new LaterLook(system, patience)
-                .judge(new ClusterSnapshot(
-                        cluster, domain, servers, GroupReader.meta(seen, domain), found, List.copyOf(gaps)));
+                system,
+                patience,
+                clock,
+                configurations,
+                cluster,
+                domain,
+                gaps,
+                new ReentrantReadWriteLock(/* fair= */ true));
+        var firstReading = new StreamBook();
+        var reports = new ArrayList<>(withoutStoppedServers(reader.readAll(answered, firstReading)));
+
+        boolean hasMetaLeader =
+                !GroupReader.meta(reports, domain).now().claims().isEmpty();
+        Set<String> peers = reports.stream().map(r -> r.state().peer()).collect(Collectors.toSet());
+        AccountLists.ReplicaSource readAgain = () -> {
+            var secondReading = new StreamBook();
+            reports.clear(); // a server that replied completely before may fail to do so now
+            reports.addAll(withoutStoppedServers(reader.readAll(answered, secondReading)));
+            return secondReading;
+        };
+        AccountLists.Result result = new AccountLists(accounts, patience, hasMetaLeader)
+                .read(firstReading, hasMetaLeader && configurations ? peers : null, gaps, readAgain);
+        gaps.addAll(result.replicas().gaps());
+        Listed listed = result.listed();
+        if (listed.beyond(result.replicas())) {
+            listed = listed.without(reader.readConnectedClusters(answered));
+        }
+
+        var servers = new ArrayList<>(reports.stream().map(Seen::state).toList());
+        servers.addAll(apart(others(doors, answered), expected, gaps));
+        List<StreamState> streams = result.replicas().states(listed);
+        var snapshot = new ClusterSnapshot(
+                cluster, domain, servers, GroupReader.meta(reports, domain), streams, List.copyOf(gaps));
+        return new LaterLook(system, patience).probe(snapshot);
     }
 
-    /** The servers that greeted and are none of these. */
+    private List<Seen> withoutStoppedServers(List<Seen> reports) {
+        return reports.stream().filter(r -> !system.gone(r.state().now().id())).toList();
+    }
+
+    /** Returns the distinct servers that sent a greeting but did not reply to the ping. */
     private static List<Doorkeeper> others(List<Doorkeeper> doors, List<ServerState> answered) {
         var ids = new TreeSet<>(Set.of(""));
         answered.forEach(a -> ids.add(a.now().id()));
@@ -159,15 +181,15 @@ public final class Observer {
     }
 
     /**
-     * Servers that greet at the addresses of the login but are not reachable through the cluster: another cluster, or a
-     * part of this one that is cut off. Such a server reports neither its start time nor anything about JetStream.
+     * Records servers that send a greeting but are not reachable through the cluster: they belong to another cluster,
+     * or are partitioned from this one. Their start time and JetStream state are unknown.
      */
     private static List<ServerState> apart(List<Doorkeeper> doors, Expected expected, Collection<Gap> gaps) {
         var apart = new ArrayList<ServerState>();
         for (Doorkeeper door : doors) {
             String name = door.name().isEmpty() ? door.id() : door.name();
-            gaps.add(new Gap(
-                    "server " + name,
+            gaps.add(Gap.ofServer(
+                    new ServerName(name),
                     "it accepts connections and claims to be in cluster " + Messages.of(door.cluster())
                             + ", but does not answer through the cluster that was asked"));
             JsonNode server = JsonNodeFactory.instance
@@ -182,8 +204,8 @@ public final class Observer {
     }
 
     /**
-     * The reason why no server answered. A server tells every login its account, so that silence means that the connected
-     * server itself does not answer any more, as while it is suspended.
+     * Finds out why no server replied to the ping. A server tells every user its account, so a timeout of that request
+     * means that the connected server itself is unresponsive, for example suspended.
      */
     private QueryFault nobody() throws QueryFault {
         ClusterQuery.Reply reply = system.ask("$SYS.REQ.USER.INFO", "", patience.answer());
@@ -193,15 +215,15 @@ public final class Observer {
                             + " not publish to `$SYS.REQ.>`.");
         }
         String account = reply.tree().path("data").path("account").asText("");
-        return QueryFault.login((account.isEmpty()
-                        ? "No server answers: the login is not to the system account."
-                        : "The login is to the account " + Messages.of(account)
-                                + ", where no server answers system requests.")
+        String cause = account.isEmpty()
+                ? "No server answers: the login is not to the system account."
+                : "The login is to the account " + Messages.of(account) + ", where no server answers system requests.";
+        return QueryFault.login(cause
                 + " Observing a cluster requires a login to its system account. If this one comes from"
                 + " `NATS_USER` in your environment, unset it.");
     }
 
-    /** The domain of a cluster, or null. */
+    /** Returns the JetStream domain of a cluster, or null. */
     static @Nullable String domain(Collection<ServerState> servers, String cluster) {
         return servers.stream()
                 .filter(s -> s.cluster().equals(cluster))
@@ -211,9 +233,8 @@ public final class Observer {
     }
 
     /**
-     * Takes the first answer of each server to a ping. It does not end with the last expected server, since a census
-     * must also find servers that are not expected: an arbiter, another cluster, or a second process with the same
-     * name. It only ends early for a server that is in no cluster and knows no other server.
+     * Pings all servers. The wait does not end with the last expected server, because unexpected ones matter too: an
+     * arbiter, another cluster, or a second process with the same name. It ends early only for a standalone server.
      */
     private List<ServerState> rollCall(Expected expected, Collection<Gap> gaps) throws QueryFault {
         List<String> answers = system.askAll(
@@ -226,7 +247,7 @@ public final class Observer {
         for (String text : answers) {
             Optional<ServerState> server = answer(JsonText.tree(text), expected, gaps);
             if (server.isEmpty()) {
-                gaps.add(new Gap("census", "an answer is not from a nats-server"));
+                gaps.add(Gap.ofCensus("an answer is not from a nats-server"));
             }
             server.ifPresent(s -> byId.putIfAbsent(s.now().id(), s));
         }
@@ -238,14 +259,14 @@ public final class Observer {
     }
 
     /**
-     * Asks the servers that greeted, and so run, but did not answer in time: behind a busy link, answers come late. For
-     * a server that the cluster does not reach, the connected one says at once that nobody listens.
+     * Queries the servers that sent a greeting but missed the ping, as happens behind a busy link. This costs no time
+     * for a partitioned server: the connected one reports at once that there are no responders.
      */
     private List<ServerState> late(List<Doorkeeper> doors, Expected expected, Collection<Gap> gaps) throws QueryFault {
         var tasks = new ArrayList<Callable<JsonNode>>();
         doors.forEach(d -> tasks.add(() -> system.ask(ServerAnswer.subject(d.id(), "STATSZ"), "", patience.known())
                 .tree()));
-        return JetStreamReader.atOnce(tasks, doors.size()).stream()
+        return JetStreamReader.runInParallel(tasks, doors.size()).stream()
                 .flatMap(a -> answer(a, expected, gaps).stream())
                 .toList();
     }

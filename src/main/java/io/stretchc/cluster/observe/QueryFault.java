@@ -2,11 +2,11 @@ package io.stretchc.cluster.observe;
 
 import io.stretchc.language.diag.StretchcException;
 
-/** The cluster could not be asked. The message is a sentence for the operator, without secrets. */
+/** The cluster could not be queried. The message is a sentence for the operator, without secrets. */
 public final class QueryFault extends StretchcException {
     private final Reason reason;
 
-    /** A fault whose message also says what to do. */
+    /** Creates an exception. The message should include a remedy. */
     public QueryFault(Reason reason, String message) {
         super(Kind.UNREACHABLE, message);
         this.reason = reason;
@@ -32,19 +32,18 @@ public final class QueryFault extends StretchcException {
         return new QueryFault(Reason.TLS, message);
     }
 
-    /** Kinds of faults. */
+    /** Why the cluster could not be queried. */
     public enum Reason {
         /** No server accepted the connection. */
         UNREACHABLE,
         /** The credentials were refused or are missing. */
         LOGIN,
-        /** TLS failed: the certificate, the name, or TLS at one side only. */
+        /** TLS failed: a bad certificate, a wrong host name, or TLS on one side only. */
         TLS,
         /** The connection was lost while in use. */
         LOST
     }
 
-    /** The kind of the fault. */
     public Reason reason() {
         return reason;
     }

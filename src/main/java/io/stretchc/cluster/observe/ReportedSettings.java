@@ -13,22 +13,30 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that a server reports in its answer to VARZ, under the names that they have in a configuration. Servers
- * do not report users, permissions, secrets and certificate files (2.9 to 2.15).
+ * Translates a VARZ reply into settings with the keys of a configuration file. Servers do not report users,
+ * permissions, secrets or certificate files (2.9 to 2.15).
  */
 record ReportedSettings(JsonNode varz, ObjectNode out) {
-    /** The settings whose values are copied; behind a colon, the name of one that the answer calls otherwise. */
-    private static final String PLAIN = "server_name tags:server_tags system_account max_connections max_subscriptions"
-            + " ping_max max_control_line max_payload max_pending http_base_path";
+    /** Top-level settings that have the same name and value in VARZ and in a configuration file. */
+    private static final List<String> UNCHANGED = List.of(
+            "server_name",
+            "system_account",
+            "max_connections",
+            "max_subscriptions",
+            "ping_max",
+            "max_control_line",
+            "max_payload",
+            "max_pending",
+            "http_base_path");
 
-    /** Blocks that listen, by the names that they have in the answer. */
+    /** The configuration blocks with a listener, by their names in VARZ. */
     private static final Map<String, String> LISTENERS = Map.of(
             "cluster", "cluster", "gateway", "gateway", "leaf", "leafnodes", "websocket", "websocket", "mqtt", "mqtt");
 
     private static final String ANY_HOST = "0.0.0.0";
 
     /**
-     * Reads the data of the answer; null if it is not there.
+     * Returns the settings as canonical, redacted JSON; null if there was no VARZ reply.
      *
      * @param accounts the accounts of the server, and whether each has JetStream
      */
@@ -46,7 +54,7 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
         return CanonicalJson.of(JsonRedaction.redact("", settings));
     }
 
-    /** Returns whether an operator decides on the accounts, and not the configuration. */
+    /** Returns whether the server runs in operator mode, where accounts are not part of the configuration. */
     static boolean operated(JsonNode varz) {
         return varz.path("trusted_operators_jwt").size()
                         + varz.path("trusted_operators_claim").size()
@@ -54,7 +62,8 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
     }
 
     private ObjectNode all() {
-        copy(varz, out, PLAIN);
+        copyAll(varz, out, UNCHANGED);
+        copySetting(varz, "tags", out, "server_tags");
         client();
         time(varz, out, "ping_interval");
         time(varz, out, "write_deadline");
@@ -73,13 +82,14 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
     }
 
     /**
-     * The address for clients. If the server announces one to them, it reports only that one. It is a name, or the server
-     * listens on all addresses, as its monitoring does.
+     * Adds the client address. A server with {@code client_advertise} reports only the advertised address. That case is
+     * recognised by a host name, or by monitoring that listens on all interfaces while the client address does not.
      */
     private void client() {
         String host = varz.path("host").asText(ANY_HOST);
-        boolean announced = (!host.contains(":") && !host.matches("[0-9.]*"))
-                || (!host.equals(ANY_HOST) && varz.path("http_host").asText().equals(ANY_HOST));
+        boolean isHostName = !host.contains(":") && !host.matches("[0-9.]*");
+        boolean monitorsOnAllInterfaces = varz.path("http_host").asText().equals(ANY_HOST);
+        boolean announced = isHostName || (!host.equals(ANY_HOST) && monitorsOnAllInterfaces);
         out.put("listen", address(announced ? ANY_HOST : host, varz.path("port")));
         if (announced) {
             out.put("client_advertise", address(host, varz.path("port")));
@@ -92,7 +102,7 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
         }
         ObjectNode jetstream = out.putObject("jetstream");
         jetstream.put("store_dir", config.path("store_dir").asText().replaceFirst("/jetstream$", ""));
-        copy(config, jetstream, "domain unique_tag");
+        copyAll(config, jetstream, List.of("domain", "unique_tag"));
         time(config, jetstream, "sync_interval");
         if (config.path("sync_always").asBoolean()) {
             jetstream.put("sync_interval", "always");
@@ -101,9 +111,7 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
         size(config.path("max_storage"), jetstream, "max_file_store");
     }
 
-    /**
-     * Adds a limit in bytes if it is a round number. Others are what the server found free at its start, not settings.
-     */
+    /** Adds a size limit if it is a round number. Other values are defaults that the server derived from free space. */
     private static void size(JsonNode limit, ObjectNode to, String name) {
         long bytes = limit.asLong();
         if (bytes > 0 && (bytes % 1_000_000 == 0 || bytes % (1 << 20) == 0)) {
@@ -123,18 +131,19 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
                     "listen",
                     address(config.path("host").asText(config.path("addr").asText()), port));
         }
-        copy(config, block, "name pool_size advertise reject_unknown:reject_unknown_cluster no_tls");
+        copyAll(config, block, List.of("name", "pool_size", "advertise", "no_tls"));
+        copySetting(config, "reject_unknown", block, "reject_unknown_cluster");
         encryption(config, block);
         addresses(config.path("urls"), block, "routes");
-        others(config.path("gateways"), block, "gateways", "name");
-        others(config.path("remotes"), block, "remotes", "local_account:account");
-    }
-
-    private static void others(JsonNode list, ObjectNode block, String name, String settings) {
-        for (JsonNode other : list) {
-            ObjectNode each = block.withArray(name).addObject();
-            copy(other, each, settings);
-            addresses(other.path("urls"), each, "urls");
+        for (JsonNode gateway : config.path("gateways")) {
+            ObjectNode entry = block.withArray("gateways").addObject();
+            copySetting(gateway, "name", entry, "name");
+            addresses(gateway.path("urls"), entry, "urls");
+        }
+        for (JsonNode remote : config.path("remotes")) {
+            ObjectNode entry = block.withArray("remotes").addObject();
+            copySetting(remote, "local_account", entry, "account");
+            addresses(remote.path("urls"), entry, "urls");
         }
     }
 
@@ -151,12 +160,13 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
         }
     }
 
-    private static void copy(JsonNode from, ObjectNode to, String settings) {
-        for (String setting : settings.split(" ", -1)) {
-            String name = setting.replaceFirst(":.*", "");
-            if (from.has(name) && !from.get(name).equals(TextNode.valueOf(""))) {
-                to.set(setting.replaceFirst(".*:", ""), from.get(name));
-            }
+    private static void copyAll(JsonNode from, ObjectNode to, List<String> names) {
+        names.forEach(name -> copySetting(from, name, to, name));
+    }
+
+    private static void copySetting(JsonNode from, String reportedName, ObjectNode to, String settingName) {
+        if (from.has(reportedName) && !from.get(reportedName).equals(TextNode.valueOf(""))) {
+            to.set(settingName, from.get(reportedName));
         }
     }
 

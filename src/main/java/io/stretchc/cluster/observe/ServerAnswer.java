@@ -17,14 +17,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a server says about itself in any answer over the system account. */
+/** Sends requests to single servers, and parses what a server says about itself in any system reply. */
 final class ServerAnswer {
     private ServerAnswer() {}
 
     /**
-     * The server as an answer shows it; empty if the answer is not from a nats-server.
+     * Parses the {@code server} header of a reply; empty if the reply is not from a nats-server.
      *
-     * @param statistics what follows about the server; only in the answer to a ping, it has the connections
+     * @param statistics the body of the reply; only that of a ping lists the connections
      */
     static Optional<ServerState> read(JsonNode server, JsonNode statistics, Expected expected, Collection<Gap> gaps) {
         String id = server.path("id").asText("");
@@ -34,9 +34,9 @@ final class ServerAnswer {
         }
         var name = new ServerName(text);
         String version = server.path("ver").asText("");
-        Optional<ServerVersion> release = ServerVersion.parse(version.replaceFirst("[-+].*", "")); // as of 2.11.0-RC.1
+        Optional<ServerVersion> release = ServerVersion.parse(version.replaceFirst("[-+].*", "")); // as in 2.11.0-RC.1
         if (release.isEmpty()) {
-            gaps.add(new Gap("server " + name, "its version `" + version + "` is not one of nats-server"));
+            gaps.add(Gap.ofServer(name, "its version `" + version + "` is not one of nats-server"));
         }
         String start = statistics.path("start").textValue();
         var now = new ServerState.Now(id, start, null, null, null, Usage.NONE, null, links(server, statistics));
@@ -62,7 +62,7 @@ final class ServerAnswer {
         return new ServerState.Links(time, names(routes), names(statistics.path("gateways")), null, null, 0, List.of());
     }
 
-    /** The round-trip times of routes; of several to one server, the shortest. Before the first pong, a server says 0. */
+    /** Returns the shortest round-trip time to each server. A route reports 0 before its first pong. */
     static List<ServerState.Trip> trips(JsonNode routes) {
         var trips = new TreeMap<ServerName, Duration>();
         for (JsonNode route : routes) {
@@ -80,7 +80,7 @@ final class ServerAnswer {
                 .toList();
     }
 
-    /** The names of a list of connections, each once. */
+    /** Returns the distinct, sorted names of a list of connections. */
     static List<String> names(JsonNode connections) {
         var names = new TreeSet<String>();
         connections.forEach(c -> names.add(c.path("name").asText("")));
@@ -89,9 +89,8 @@ final class ServerAnswer {
     }
 
     /**
-     * Returns whether an answer to a ping is from a single server: in no cluster, without routes and gateways, and with
-     * no other server known in its system account; {@code active_servers} counts those, including leaf nodes (2.9.10 to
-     * 2.15.1).
+     * Returns whether a ping reply is from a standalone server: without a cluster, routes or gateways, and with no
+     * other server in its system account. {@code active_servers} counts those, including leaf nodes (2.9.10 to 2.15.1).
      */
     static boolean alone(String text) {
         JsonNode answer = JsonText.tree(text);
@@ -102,13 +101,14 @@ final class ServerAnswer {
                 && statistics.path("gateways").isEmpty();
     }
 
-    /** Asks one server about itself. */
     static Reply ask(ClusterQuery system, ServerState server, String what, String payload, Duration limit)
             throws QueryFault {
         return system.ask(subject(server.now().id(), what), payload, limit);
     }
 
-    /** The subject of a request to one server. An id has only letters and digits; any other character would change the subject. */
+    /**
+     * Returns the subject of a server's endpoint. Real ids are alphanumeric; other characters could alter the subject.
+     */
     static String subject(String id, String what) {
         return "$SYS.REQ.SERVER." + id.replaceAll("[^A-Za-z0-9]", "_") + "." + what;
     }

@@ -12,11 +12,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * A roll-call that never ends: all servers are pinged several times a second, and a server that answered recently is
- * present. An observation therefore need not wait for servers that do not answer, and a new server is noticed at any
- * time.
- *
- * <p>It wraps a connection to the system account, and answers the observer's pings itself.
+ * Wraps a system account connection and pings all servers several times a second. It serves an observer's ping from the
+ * recent replies, so that repeated observations need not wait for unreachable servers.
  */
 public final class ServerPingMonitor implements ClusterQuery {
     private static final String PING = "$SYS.REQ.SERVER.PING";
@@ -25,10 +22,10 @@ public final class ServerPingMonitor implements ClusterQuery {
     private static final Duration FIRST = Duration.ofMillis(400);
     private static final Duration LATELY = Duration.ofMillis(800);
     private static final Duration NOBODY = Duration.ofSeconds(3);
-    /** A server that was just stopped still counts as a member for some seconds, and a change of server costs some too. */
+    /** A server that has just stopped counts as a member for some seconds, and reconnecting takes some too. */
     private static final Duration MISSED = Duration.ofSeconds(5);
 
-    /** Answers that are missed within this time of each other count as missed all the time. */
+    /** Requests to switch servers that are closer together than this belong to one period of missed replies. */
     private static final Duration AGAIN = Duration.ofSeconds(2);
 
     private static final Duration KNOCK = Duration.ofMillis(100);
@@ -40,7 +37,7 @@ public final class ServerPingMonitor implements ClusterQuery {
     private final Ongoing asking;
     private boolean doorsSeen;
 
-    /** When the first answer came after nobody was heard: behind a large answer, all others wait. */
+    /** When replies last started to arrive after a pause. All ping replies queue behind a large reply. */
     private long begun;
 
     private long newest;
@@ -63,7 +60,9 @@ public final class ServerPingMonitor implements ClusterQuery {
         if (!id.isEmpty()) {
             synchronized (heard) {
                 long now = nanos.getAsLong();
-                begun = now - newest > LATELY.toNanos() ? now : begun;
+                if (now - newest > LATELY.toNanos()) {
+                    begun = now;
+                }
                 newest = now;
                 heard.put(id, new Heard(now, text));
                 heard.notifyAll();
@@ -71,7 +70,7 @@ public final class ServerPingMonitor implements ClusterQuery {
         }
     }
 
-    /** The servers that answered within most of a second; waits until all have had time to answer. */
+    /** For a ping, returns the recent replies, once all servers have had time to reply. Delegates other requests. */
     @Override
     public List<String> askAll(String subject, String payload, Duration quiet, Duration deadline) throws QueryFault {
         if (!subject.equals(PING)) {
@@ -91,8 +90,8 @@ public final class ServerPingMonitor implements ClusterQuery {
     }
 
     /**
-     * Returns whether more answers must be awaited: nobody has answered yet or, on the first call, a server that sent a
-     * greeting has not. A busy server takes its time.
+     * Returns whether there is no recent reply or, in the first observation, a server that sent a greeting has not
+     * replied yet. A busy server can be slow.
      */
     private boolean wanting() {
         return lately().isEmpty()
@@ -111,10 +110,9 @@ public final class ServerPingMonitor implements ClusterQuery {
     }
 
     /**
-     * Asks one server. If nobody listens for a request to it, the server is gone, whatever it answered before, or its
-     * release does not know this request, as `RAFTZ` up to 2.9: whether it listens for one that all releases know decides.
-     * A server that dies while a request is under way never answers: its neighbours notice its end a moment after the
-     * request was sent, and a second request then shows it.
+     * Sends a request, and notices if the addressed server has stopped. "No responders" can also mean that its version
+     * lacks the endpoint (RAFTZ up to 2.9), so STATSZ, which all versions have, decides. A server that dies during a
+     * request never replies; STATSZ reveals that too, as soon as its peers have noticed.
      */
     @Override
     public Reply ask(String subject, String payload, Duration deadline) throws QueryFault {
@@ -153,7 +151,7 @@ public final class ServerPingMonitor implements ClusterQuery {
         }
     }
 
-    /** The servers that sent a greeting when the connection was made; only the first call returns them. */
+    /** Returns the greetings only on the first call, since they date from when the connection was made. */
     @Override
     public List<Doorkeeper> doorkeepers() {
         if (doorsSeen) {
@@ -173,7 +171,7 @@ public final class ServerPingMonitor implements ClusterQuery {
         return system.serverId();
     }
 
-    /** Connects to another server once answers were missed in every observation for a while. */
+    /** Reconnects only after replies have been missed in every observation for some seconds. */
     @Override
     public boolean switchServer() throws QueryFault {
         long now = nanos.getAsLong();
@@ -186,7 +184,7 @@ public final class ServerPingMonitor implements ClusterQuery {
         }
         missedAt = 0;
         system.switchServer();
-        return false; // the answers over the other server come during the next observations
+        return false; // replies through the new server arrive during later observations
     }
 
     @Override

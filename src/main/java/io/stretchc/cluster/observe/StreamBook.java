@@ -4,7 +4,9 @@ import io.stretchc.cluster.observe.StreamReport.ConsumerReport;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
@@ -25,9 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assembles streams from the reports of all servers about their copies. Where reports differ, that of the server
- * claiming to be leader counts; without a leader, the one with the most members, then the first by name, so that the
- * order of the answers has no effect. A configuration is kept once per stream, however many copies there are.
+ * Assembles streams from the reports of all servers about their replicas. Where reports differ, the leader's wins;
+ * without a leader, the one with the most members, then the first by server name. The order in which replies arrive
+ * therefore has no effect. Thread-safe.
  */
 final class StreamBook {
     private static final BinaryOperator<StreamReport> STREAM =
@@ -39,27 +41,26 @@ final class StreamBook {
 
     private record Key(String account, String stream) {}
 
-    /** Adds the report of a server; a second page may repeat it. */
+    /** Adds a server's report. Adding it twice, as when paging restarts, is harmless. */
     synchronized void add(StreamReport report) {
         entries.computeIfAbsent(new Key(report.account(), report.name()), k -> new Entry(report))
                 .add(report);
     }
 
-    /** The accounts in which a stream was seen. */
     synchronized SortedSet<String> accounts() {
         var accounts = new TreeSet<String>();
         entries.keySet().forEach(k -> accounts.add(k.account()));
         return accounts;
     }
 
-    /** The streams of an account of which a copy was seen. */
+    /** Returns the names of an account's streams for which a replica was reported. */
     synchronized SortedSet<String> streams(String account) {
         var names = new TreeSet<String>();
         entries.keySet().stream().filter(k -> k.account().equals(account)).forEach(k -> names.add(k.stream()));
         return names;
     }
 
-    /** The streams of an account with a member that is not one of these peers. */
+    /** Returns the names of an account's streams that have a member other than the given peers. */
     synchronized SortedSet<String> streamsBeyond(String account, Set<String> peers) {
         var names = new TreeSet<String>();
         entries.forEach((key, entry) -> {
@@ -72,8 +73,8 @@ final class StreamBook {
     }
 
     /**
-     * The leaders of streams of which another copy ends later. While messages arrive, that is normal: servers are asked
-     * one after the other.
+     * Returns the leaders whose replica ends before a follower's. Under load that is normal, because servers are
+     * queried at different moments.
      */
     synchronized SortedSet<ServerName> overtaken() {
         var names = new TreeSet<ServerName>();
@@ -82,67 +83,75 @@ final class StreamBook {
     }
 
     /**
-     * Takes the copies of these leaders from a later reading. They were asked last then, so that one that still has
-     * less than another copy really lacks messages.
+     * Replaces the replicas of those leaders with a later reading. A leader that is still behind then really lacks
+     * messages.
      */
     synchronized void renew(StreamBook later) {
         later.entries.forEach((key, entry) ->
                 Optional.ofNullable(entries.get(key)).filter(Entry::overtaken).ifPresent(e -> e.renew(entry)));
     }
 
-    /** All streams, including those that the meta leader lists although no server has a copy. */
+    /** Returns all streams, including those that the meta leader lists although no server reports a replica. */
     synchronized List<StreamState> states(Listed listed) {
         var states = new ArrayList<StreamState>();
-        entries.forEach(
-                (key, entry) -> states.add(entry.state(key.account(), key.stream(), listed, origins(key, entry))));
+        entries.forEach((key, entry) -> {
+            List<StreamState.Origin> origins = entry.origins.stream()
+                    .map(o -> correctLag(key.account(), entry, o))
+                    .toList();
+            states.add(entry.state(key.account(), key.stream(), listed, origins));
+        });
         listed.all()
                 .forEach((account, names) -> names.stream()
                         .filter(n -> !entries.containsKey(new Key(account, n)))
-                        .map(n -> new StreamState(account, n, UNKNOWN, List.of(), List.of(), listed.unseen(account, n)))
+                        .map(n -> new StreamState(
+                                account, n, StreamConfig.UNKNOWN, List.of(), List.of(), listed.unseen(account, n)))
                         .forEach(states::add));
         return states;
     }
 
     /**
-     * Returns the origins of a stream, with a corrected lag. On 2.10.27, a leader can report no lag although it copies
-     * nothing. For a mirror, or a stream with one unfiltered source in the same account, this method therefore also compares
-     * the two streams. It ignores differences below 1 %, because the servers answer at different moments.
+     * Corrects the lag of an origin. On 2.10.27, a leader can report no lag although it copies nothing, so this method
+     * also compares the two streams. It ignores differences below 1 %, because servers reply at different moments.
      */
-    private List<StreamState.Origin> origins(Key key, Entry entry) {
-        String config = entry.told.config().json();
-        return entry.origins.stream()
-                .map(o -> {
-                    Optional<StreamState.Copy> from = Optional.ofNullable(entries.get(new Key(key.account(), o.name())))
-                            .flatMap(Entry::led);
-                    boolean mirror = config.contains("\"mirror\":{\"name\":\"" + o.name() + "\"}");
-                    boolean only = config.contains("\"sources\":[{\"name\":\"" + o.name() + "\"}]");
-                    long has = entry.led().map(StreamState.Copy::lastSequence).orElse(Long.MAX_VALUE);
-                    long wanted = from.filter(f -> mirror || only)
-                            .map(f -> mirror ? f.lastSequence() : f.messages())
-                            .orElse(0L);
-                    return has < wanted - wanted / 100
-                            ? new StreamState.Origin(o.name(), Math.max(o.lag(), wanted - has), o.heard(), o.error())
-                            : o;
-                })
-                .toList();
+    private StreamState.Origin correctLag(String account, Entry entry, StreamState.Origin origin) {
+        Optional<StreamState.Copy> originReplica = Optional.ofNullable(entries.get(new Key(account, origin.name())))
+                .flatMap(Entry::led);
+        Optional<StreamState.Copy> ownReplica = entry.led();
+        if (originReplica.isEmpty() || ownReplica.isEmpty()) {
+            return origin;
+        }
+        long expected = expectedLastSequence(entry.told.config().parsed(), origin.name(), originReplica.get());
+        long lag = expected - ownReplica.get().lastSequence();
+        if (lag <= expected / 100) {
+            return origin;
+        }
+        return new StreamState.Origin(origin.name(), Math.max(origin.lag(), lag), origin.heard(), origin.error());
     }
 
-    /**
-     * The configuration of a stream without a copy: no server reports it, not even on a request for the stream itself.
-     */
-    private static final StreamConfig UNKNOWN = new StreamConfig(0, null, List.of(), List.of(), "", "", "{}");
+    /** Returns 0 unless the stream is a plain mirror of the origin, or has it as its only, unfiltered source. */
+    private static long expectedLastSequence(ParsedStreamConfig config, String origin, StreamState.Copy originReplica) {
+        Predicate<StreamSource> copiesEverything = source -> source.name().equals(origin) && !source.hasOptions();
+        if (config.mirror().filter(copiesEverything).isPresent()) {
+            return originReplica.lastSequence();
+        }
+        List<StreamSource> sources = config.sources();
+        return sources.size() == 1 && copiesEverything.test(sources.get(0)) ? originReplica.messages() : 0;
+    }
 
-    /** Reports that contradict each other, and values that were left out. */
+    /** Returns gaps for streams with several leaders, and for those whose configuration is redacted in output. */
     synchronized List<Gap> gaps() {
         var gaps = new ArrayList<Gap>();
         entries.forEach((key, entry) -> {
-            String subject = "stream " + key.account() + "/" + key.stream();
             if (entry.leaders.size() > 1) {
-                gaps.add(new Gap(subject, "more than one server claims to be its leader: " + join(entry.leaders)));
+                gaps.add(Gap.ofStream(
+                        key.account(),
+                        key.stream(),
+                        "more than one server claims to be its leader: " + join(entry.leaders)));
             }
             if (entry.containsSecret()) {
-                gaps.add(new Gap(
-                        subject,
+                gaps.add(Gap.ofStream(
+                        key.account(),
+                        key.stream(),
                         "its configuration has a value that looks like a secret, which is redacted in output"));
             }
         });
@@ -153,7 +162,7 @@ final class StreamBook {
         return String.join(", ", names.stream().map(ServerName::text).toList());
     }
 
-    /** One stream. */
+    /** The merged reports about one stream. */
     private static final class Entry {
         private final SortedSet<ServerName> leaders = new TreeSet<>();
         private final List<StreamState.Copy> copies = new ArrayList<>();
@@ -179,7 +188,7 @@ final class StreamBook {
             report.consumers().forEach(c -> consumers.merge(c.state().name(), c, CONSUMER));
         }
 
-        /** The leader's copy. */
+        /** Returns the leader's replica, if exactly one server claims to be the leader. */
         Optional<StreamState.Copy> led() {
             return leaders.size() == 1
                     ? copies.stream()
@@ -217,7 +226,7 @@ final class StreamBook {
         }
     }
 
-    /** Chooses of two reports about a group. */
+    /** Returns a function that picks the more authoritative of two reports about a Raft group. */
     private static <T> BinaryOperator<T> believed(
             Predicate<T> leads, Function<T, List<Member>> members, Function<T, ServerName> server) {
         return BinaryOperator.minBy(Comparator.comparing((T r) -> !leads.test(r))

@@ -15,7 +15,6 @@ import java.util.List;
 final class StreamDetailReader {
     private StreamDetailReader() {}
 
-    /** The report of a server about a stream. */
     static StreamReport read(ServerName server, String account, JsonNode stream) {
         StreamConfig config = config(stream.path("config"));
         JsonNode state = stream.path("state");
@@ -35,8 +34,9 @@ final class StreamDetailReader {
     }
 
     /**
-     * The streams that it copies from; {@code active} is negative for one that was never heard of (2.9 to 2.15). The leader of
-     * a mirror that was scaled to one replica without a majority tells nothing of it, and copies nothing (2.10.27).
+     * Parses the mirror and sources. {@code active} is negative for an origin that was never contacted (2.9 to 2.15). A
+     * mirror that was scaled to one replica without a quorum reports no origin and copies nothing (2.10.27); its origin
+     * is then taken from the configuration.
      */
     private static List<StreamState.Origin> origins(JsonNode stream) {
         var all = new ArrayList<JsonNode>();
@@ -93,17 +93,14 @@ final class StreamDetailReader {
                 CanonicalJson.of(config));
     }
 
-    /**
-     * Returns whether the server leads the group. A server outside any cluster reports no groups and leads all its
-     * streams.
-     */
+    /** Returns whether the server leads the group. A standalone server reports no groups and leads all its streams. */
     private static boolean leads(JsonNode group, ServerName server) {
         return group.isMissingNode() || server.equals(GroupReader.leader(group));
     }
 
     private static List<Member> members(JsonNode group, ServerName server, int replicas) {
         return group.isMissingNode()
-                ? List.of(new Member(server, server.peerId(), new Member.Now(true, false, 0, Duration.ZERO)))
+                ? List.of(new Member(server, server.peerId(), Member.Now.withoutLag(/* current= */ true)))
                 : GroupReader.members(group, server, replicas);
     }
 }

@@ -9,12 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The report of one server about a stream of which it has a copy.
+ * One server's report about a stream of which it has a replica.
  *
- * @param leads whether the server claims to be the leader; its opinion about other servers does not count
- * @param members members of the group as this server sees it, including itself
- * @param origins the streams that it copies from, as this server sees them
- * @param changing what the change of its members waits for; null if this server does not say it
+ * @param leads whether the server claims to be the leader; what it says about other servers' leadership is ignored
+ * @param members the members as this server sees them, including itself
+ * @param origins the streams that it mirrors or sources
+ * @param changing what a membership change is waiting for; null if none is reported
  */
 record StreamReport(
         String account,
@@ -31,10 +31,10 @@ record StreamReport(
     }
 
     /**
-     * The report about a consumer.
+     * One server's report about a consumer.
      *
-     * @param state the consumer as this server sees it; only its leader tells how far it is
-     * @param at how far it is on this server
+     * @param state has a position only if this server is the consumer's leader
+     * @param at the position of this server's replica
      */
     record ConsumerReport(ConsumerState state, ConsumerState.Now at) {}
 }

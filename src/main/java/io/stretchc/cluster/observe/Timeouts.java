@@ -3,26 +3,30 @@ package io.stretchc.cluster.observe;
 import java.time.Duration;
 
 /**
- * The time limits of an observation.
+ * The timeouts of an observation.
  *
- * @param quiet the time without any answer after which the remaining servers count as not answering
- * @param census the longest time for the answers of all servers together
- * @param answer the longest time of one server for one answer; it begins anew while a large answer comes in
- * @param server the longest time of one server for what it tells beside its streams
- * @param parallel how many servers are asked at a time, which also bounds the number of large answers in memory
+ * @param quiet the pause in ping replies after which the remaining servers count as unreachable
+ * @param census the total timeout of the ping
+ * @param answer the timeout of one request; it restarts while a large reply is arriving
+ * @param server the total timeout of one server's requests other than JSZ
+ * @param parallel how many servers are queried at a time, which also bounds the number of large replies in memory
  */
 public record Timeouts(Duration quiet, Duration census, Duration answer, Duration server, int parallel) {
     /** Long enough for servers on other continents. */
     public static final Timeouts USUAL = new Timeouts(
             Duration.ofMillis(750), Duration.ofSeconds(5), Duration.ofSeconds(8), Duration.ofSeconds(20), 4);
 
-    /** The same, for a cluster in which a request was not answered in time. An answer that comes in still has its time. */
+    /** Returns these timeouts with a shorter one per request, for a cluster in which a request has timed out. */
     Timeouts shorter() {
-        return new Timeouts(quiet, census, known().compareTo(answer) < 0 ? known() : answer, server, parallel);
+        return new Timeouts(quiet, census, min(known(), answer), server, parallel);
     }
 
-    /** The time for a short answer of a server that is known to run: behind a busy link, it comes late. */
+    /** Returns the timeout for a short reply from a server that is known to run, possibly behind a busy link. */
     Duration known() {
         return quiet.multipliedBy(4);
+    }
+
+    static Duration min(Duration first, Duration second) {
+        return first.compareTo(second) < 0 ? first : second;
     }
 }

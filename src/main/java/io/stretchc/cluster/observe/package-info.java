@@ -1,3 +1,8 @@
-/** Observes a live cluster: asks every server, believes each only about itself, and assembles a snapshot. */
+/**
+ * Turns the monitoring replies of servers into a {@link io.stretchc.cluster.snapshot.ClusterSnapshot}. Each server is
+ * trusted only about itself. {@link io.stretchc.cluster.observe.Observer} reads a live cluster through a {@link
+ * io.stretchc.cluster.observe.ClusterQuery}; {@link io.stretchc.cluster.observe.ArchiveReader} reads the same replies
+ * from an archive of {@code nats audit gather}. The package also has the error types of the JetStream API.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.cluster.observe;

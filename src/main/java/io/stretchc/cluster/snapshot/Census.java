@@ -9,21 +9,23 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the servers that answered with those that should. Nothing may be done to a cluster before this is clear: a
- * server called lost must not answer, two clusters must not be taken for one, and two leaders mean a split.
+ * Compares the servers that responded with those that the topology expects. Every operation depends on this: a server
+ * that is declared lost must not respond, two clusters must not be mistaken for one, and two meta leaders mean
+ * split-brain.
  *
- * @param missing servers that are expected and did not answer
- * @param strangers servers that answered as members of the cluster but are not expected; empty if nothing is expected
- * @param doubles names under which more than one process answers; the others take each for a member of the same groups
- * @param foreign names of clusters that answered instead of this one, or that only share its addresses; empty name for
- * servers outside any cluster
- * @param connected names of the other clusters that this one is connected to, by gateways or leaf nodes
+ * @param missing expected servers that did not respond
+ * @param strangers servers of this cluster that the topology does not declare; empty without a topology
+ * @param doubles names that more than one process uses; their peers take these processes for one member
+ * @param foreign clusters that responded instead of this one, or that only share its addresses; the empty name stands
+ *     for servers outside any cluster
+ * @param connected other clusters that are connected to this one by gateways or leaf nodes
  * @param cutOff servers of this cluster that accept connections but are not reachable through it
- * @param claims all servers that claim to be the leader of the meta group
- * @param versions versions of the members, oldest first, without duplicates
+ * @param claims all servers that claim to be the meta leader
+ * @param versions the distinct versions of this cluster's servers, oldest first
  */
 public record Census(
         String cluster,
@@ -38,12 +40,11 @@ public record Census(
     /**
      * The servers that a topology expects.
      *
-     * @param cluster name of the cluster
-     * @param servers servers that run; reserves that are not started are not expected
-     * @param reserves arbiters, stand-ins and replacements, which are no strangers when they run
+     * @param servers the regular servers, which must run
+     * @param reserves arbiters, stand-ins and replacements, which may run
      */
     public record Roll(String cluster, List<ServerName> servers, List<ServerName> reserves) {
-        /** The roll of a topology; null for a server without a cluster. */
+        /** Returns null for a topology of one standalone server. */
         public static @Nullable Roll of(ResolvedTopology topology) {
             ClusterModel c = topology.backbone();
             return c.lone()
@@ -55,8 +56,7 @@ public record Census(
     /**
      * Takes the census of a snapshot.
      *
-     * @param roll the expected servers; null without a topology, and then only clusters that do not know each other are
-     * foreign
+     * @param roll the expected servers; null without a topology, in which case only unconnected clusters are foreign
      */
     public static Census of(ClusterSnapshot snapshot, @Nullable Roll roll) {
         String cluster = roll == null ? snapshot.cluster() : roll.cluster();
@@ -68,7 +68,11 @@ public record Census(
         var versions = new TreeSet<ServerVersion>();
         for (ServerState server : snapshot.servers()) {
             if (!server.cluster().equals(cluster)) {
-                (server.greetedOnly() ? apart : connected).add(server.cluster());
+                if (server.greetedOnly()) {
+                    apart.add(server.cluster());
+                } else {
+                    connected.add(server.cluster());
+                }
                 continue;
             }
             if (!names.add(server.name())) {
@@ -79,7 +83,7 @@ public record Census(
             }
             versions.add(server.version());
         }
-        if (names.isEmpty()) { // whoever answers is no neighbour, but another cluster
+        if (names.isEmpty()) { // only other clusters responded, so they are not connected to this one
             apart.addAll(connected);
         }
         connected.removeAll(apart);
@@ -105,26 +109,24 @@ public record Census(
         return !foreign.isEmpty();
     }
 
-    /** Says which connected clusters answer, too; empty if none does. */
+    /** Returns a sentence about the connected clusters; empty if there are none. */
     public String neighbours() {
         return connected.isEmpty()
                 ? ""
-                : "The login also reaches " + named(connected) + ". This is about " + Messages.of(cluster) + " only.";
+                : "The login also reaches " + describeClusters(connected) + ". This is about " + Messages.of(cluster)
+                        + " only.";
     }
 
-    private static String named(List<String> clusters) {
-        return String.join(
-                ", ",
-                clusters.stream()
-                        .map(c -> c.isEmpty()
-                                ? "servers outside any cluster"
-                                : "servers of the cluster " + Messages.of(c))
-                        .toList());
+    private static String describeClusters(List<String> clusters) {
+        return clusters.stream()
+                .map(name ->
+                        name.isEmpty() ? "servers outside any cluster" : "servers of the cluster " + Messages.of(name))
+                .collect(Collectors.joining(", "));
     }
 
-    /** Says which other clusters answer, besides the expected one or instead of it, and what to do. */
+    /** Returns a message about the foreign clusters, with a remedy. */
     public String otherClusters() {
-        String others = named(foreign);
+        String others = describeClusters(foreign);
         if (!versions.isEmpty()) {
             return Messages.text(
                     "The addresses lead to more than one cluster: to `%s`, and also to %s.", cluster, others);
@@ -140,22 +142,17 @@ public record Census(
                 cluster, others, foreign.equals(List.of("")) ? joins : renamed);
     }
 
-    /**
-     * Returns whether more than one server claims to be the leader of the meta group: a split, or an election under
-     * way.
-     */
+    /** Returns whether several servers claim to be the meta leader: split-brain, or an election in progress. */
     public boolean twoLeaders() {
         return claims.size() > 1;
     }
 
-    /**
-     * Returns whether the members run different versions, in which case only the features of the oldest are reliable.
-     */
+    /** Returns whether the servers run different versions. Only the features of the oldest are then reliable. */
     public boolean mixedVersions() {
         return versions.size() > 1;
     }
 
-    /** The oldest version, if it is older than the supported ones; otherwise null. */
+    /** Returns the oldest running version if stretchc does not support it, otherwise null. */
     public @Nullable ServerVersion tooOld() {
         return versions.isEmpty() || ServerFact.SUPPORTED.isTrueFor(versions.get(0)) ? null : versions.get(0);
     }

@@ -21,17 +21,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live cluster as its own servers describe it. Facts that stay the same while nobody changes the cluster (names, peer
- * ids, versions, tags, memberships, configurations) are in the records themselves; values that change by themselves are
- * in their {@code now} parts. A fingerprint covers only the former.
+ * A live cluster as its own servers describe it. Values that stay the same until somebody changes the cluster (names,
+ * peer ids, versions, tags, memberships, configurations) are components of the records; values that change by
+ * themselves are in their {@code now} components. A fingerprint covers only the former.
  *
- * <p>Entries are sorted, servers by name and streams by account and name, so that the same cluster gives the same
- * snapshot.
+ * <p>Servers are sorted by name and streams by account and name, so that equal clusters give equal snapshots.
  *
- * @param cluster name of the cluster as its servers report it
- * @param servers the servers that answered; a server that did not is at most known by its peer id in {@link MetaGroup}
- * @param streams streams of all accounts that could be seen
- * @param gaps what could not be seen, and why: a snapshot with gaps proves less
+ * @param cluster the cluster name that its servers report
+ * @param servers the servers that responded; an unreachable server appears only as a member of Raft groups
+ * @param streams the streams of all accounts that could be observed
+ * @param gaps what could not be observed, and why
  */
 public record ClusterSnapshot(
         @JsonProperty("cluster") String cluster,
@@ -52,32 +51,29 @@ public record ClusterSnapshot(
     }
 
     /**
-     * The same snapshot, in which members have these names where their leaders know only a peer id: it is derived from the
-     * name.
+     * Returns a copy in which members that are known only by peer id have their names. A peer id is a hash of the
+     * server name, so it can be matched against the given names and those of the responding servers.
      */
     public ClusterSnapshot naming(Collection<ServerName> names) {
-        if (!Member.nameless(meta.members()) && streams.stream().noneMatch(StreamState::nameless)) {
-            return this;
-        }
+
         var byPeer = new HashMap<String, ServerName>();
         names.forEach(n -> byPeer.put(n.peerId(), n));
         servers.forEach(s -> byPeer.put(s.peer(), s.name()));
         return replacing((group, m) -> m.name() == null ? new Member(byPeer.get(m.peer()), m.peer(), m.now()) : m);
     }
 
-    /** A raft group: that of a consumer, of a stream if the consumer is empty, or else the meta group. */
+    /** Identifies a Raft group: that of a consumer, that of a stream (empty consumer), or {@link #META}. */
     public record Group(String account, String stream, String consumer) {
-        /** The meta group. */
         public static final Group META = new Group("", "", "");
     }
 
-    /** The same snapshot with another member in place of each. */
+    /** Returns a copy in which the function has been applied to every member of every Raft group. */
     public ClusterSnapshot replacing(BiFunction<Group, Member, Member> by) {
         var group = new MetaGroup(meta.size(), replaced(Group.META, meta.members(), by), meta.now());
         return with(servers, group, streams.stream().map(s -> replaced(s, by)).toList());
     }
 
-    /** The same cluster with other servers and groups. */
+    /** Returns a copy with the given servers, meta group and streams. */
     public ClusterSnapshot with(List<ServerState> others, MetaGroup group, List<StreamState> changed) {
         return new ClusterSnapshot(cluster, domain, others, group, changed, gaps);
     }
@@ -93,7 +89,7 @@ public record ClusterSnapshot(
         return members.stream().map(m -> by.apply(group, m)).toList();
     }
 
-    /** The votes that the meta group needs for a decision: the majority, or what an active rescue lowered it to, from 2.15 on. */
+    /** Returns the quorum of the meta group: the majority, or the lower value of an active rescue (from 2.15 on). */
     public int quorum() {
         return voters().stream()
                 .map(s -> s.now().meta())
@@ -103,7 +99,7 @@ public record ClusterSnapshot(
                 .orElse(meta.majority());
     }
 
-    /** Returns whether there is no meta group to ask: a server outside any cluster decides alone, and without JetStream there is nothing to decide. */
+    /** Returns whether there is no meta group, because the server is standalone or JetStream is disabled. */
     public boolean ungrouped() {
         List<ServerState> here = members();
         return meta.size() == 0
@@ -114,8 +110,9 @@ public record ClusterSnapshot(
     }
 
     /**
-     * The names of the members of the meta group; empty if they are not known. Without a leader, snapshots of
-     * earlier releases do not have them: then they are the declared servers, with the reserves that answer if the group counts that many.
+     * Returns the names of the meta group's members, or empty if they cannot be determined. Without a leader, older
+     * snapshots do not list the members. They are then taken to be the declared servers, plus the responding standby
+     * servers if that explains the reported group size.
      */
     public Optional<SortedSet<ServerName>> metaMembers(Collection<ServerName> declared) {
         var here = new TreeSet<ServerName>();
@@ -128,9 +125,7 @@ public record ClusterSnapshot(
         var known = new TreeSet<ServerName>();
         if (!meta.members().isEmpty()) {
             meta.members().stream()
-                    .flatMap(m -> m.name() != null
-                            ? Stream.of(m.name())
-                            : declared.stream().filter(m::is))
+                    .flatMap(member -> findName(member, declared).stream())
                     .forEach(known::add);
             return known.size() == meta.members().size() ? Optional.of(known) : Optional.empty();
         }
@@ -142,57 +137,65 @@ public record ClusterSnapshot(
         return known.size() == meta.size() ? Optional.of(known) : Optional.empty();
     }
 
-    /** The stream with this name. Streams are sorted, and there can be very many. */
+    /** Finds a stream by binary search. */
     public Optional<StreamState> stream(String account, String name) {
         int from = 0;
         int to = streams.size();
         while (from < to) {
-            int at = (from + to) >>> 1;
-            StreamState stream = streams.get(at);
+            int middle = (from + to) >>> 1;
+            StreamState stream = streams.get(middle);
             int byAccount = stream.account().compareTo(account);
             int order = byAccount != 0 ? byAccount : stream.name().compareTo(name);
             if (order == 0) {
                 return Optional.of(stream);
             }
-            from = order < 0 ? at + 1 : from;
-            to = order < 0 ? to : at;
+            if (order < 0) {
+                from = middle + 1;
+            } else {
+                to = middle;
+            }
         }
         return Optional.empty();
     }
 
-    /** The server with this name, if it answered. */
+    private static Optional<ServerName> findName(Member member, Collection<ServerName> candidates) {
+        return Optional.ofNullable(member.name())
+                .or(() -> candidates.stream().filter(member::is).findFirst());
+    }
+
+    /** Finds a server that responded. */
     public Optional<ServerState> server(ServerName name) {
         return servers.stream().filter(s -> s.name().equals(name)).findFirst();
     }
 
     /**
-     * The servers that run but were not heard, or not fully: they answered a ping and not the request about their
-     * streams, or only the meta leader hears of them. What they have is unknown, and never a reason to call it lost.
+     * Returns the servers that are running but were only partially observed: they responded to the ping but not to the
+     * JetStream request, or only the meta leader hears from them. Their replicas are unknown, not lost.
      */
     public List<ServerName> unheard() {
-        return Stream.concat(
-                        members().stream()
-                                .filter(s -> s.jetstream() == ServerState.JetStream.UNKNOWN)
-                                .filter(s -> !s.greetedOnly() || (meta.hears(s.name()) && !answers(s.name())))
-                                .map(ServerState::name),
-                        meta.members().stream()
-                                .map(Member::name)
-                                .filter(Objects::nonNull)
-                                .filter(n -> server(n).isEmpty() && meta.hears(n)))
+        Stream<ServerName> withoutJetStreamReply = members().stream()
+                .filter(s -> s.jetstream() == ServerState.JetStream.UNKNOWN)
+                .filter(s -> !s.greetedOnly() || (meta.hears(s.name()) && !answers(s.name())))
+                .map(ServerState::name);
+        Stream<ServerName> heardOnlyByLeader = meta.members().stream()
+                .map(Member::name)
+                .filter(Objects::nonNull)
+                .filter(name -> server(name).isEmpty() && meta.hears(name));
+        return Stream.concat(withoutJetStreamReply, heardOnlyByLeader)
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    /** Returns whether a process with this name answers through the cluster; another one may only accept connections. */
+    /** Returns whether a process with this name is reachable through the cluster, and does not just send INFO. */
     private boolean answers(ServerName name) {
         return servers.stream().anyMatch(s -> s.name().equals(name) && !s.greetedOnly());
     }
 
     /**
-     * Servers whose JetStream is off although the meta leader counts them. Nobody removed them: nats-server switches its
-     * JetStream off when its disk is full or cannot be written, and the leader goes on counting it (2.10.27, 2.15.1). What
-     * they hold is in their stores.
+     * Returns the members of the meta group whose JetStream is disabled. nats-server disables JetStream when its disk
+     * is full or not writable, and the leader keeps the server as a member (2.10.27, 2.15.1). Its store still has the
+     * data.
      */
     public List<ServerName> switchedOff() {
         return members().stream()
@@ -203,25 +206,28 @@ public record ClusterSnapshot(
     }
 
     /**
-     * The servers that run with the tag that keeps replicas away, although the cluster was declared without it. Stand-ins have
-     * that tag, too, and the name of the server for which they stand.
+     * Returns the drained servers: those that run with {@link Tag#NO_STREAMS} although they are declared without it.
+     * Stand-ins have that tag and a regular server's name too, but are not included.
      */
     public List<ServerName> evacuated(ClusterModel declared) {
-        List<ServerModel> others = declared.reserves(Role.STAND_IN);
+        List<ServerModel> standIns = declared.reserves(Role.STAND_IN);
         return declared.servers().stream()
-                .filter(m -> !m.tags().contains(Tag.NO_STREAMS))
-                .flatMap(m -> server(m.name()).stream()
-                        .filter(s -> s.tags().contains(Tag.NO_STREAMS))
-                        .filter(s ->
-                                others.stream().noneMatch(r -> r.name().equals(m.name()) && r.standsIn(s.tags(), m))))
-                .map(ServerState::name)
+                .filter(model -> !model.tags().contains(Tag.NO_STREAMS) && isDrained(model, standIns))
+                .map(ServerModel::name)
                 .sorted()
                 .toList();
     }
 
+    private boolean isDrained(ServerModel model, List<ServerModel> standIns) {
+        List<String> tags = server(model.name()).map(ServerState::tags).orElse(List.of());
+        return tags.contains(Tag.NO_STREAMS)
+                && standIns.stream().noneMatch(s -> s.name().equals(model.name()) && s.standsIn(tags, model));
+    }
+
     /**
-     * The streams of the same account that a stream copies from and whose leaders it has not heard of, although they have
-     * one. Usually it asks again by itself; once on 2.15.1, a stream in memory did so only under its next leader.
+     * Returns the origins of a mirror or sourcing stream that have a leader, but from which the stream receives
+     * nothing. The stream usually reconnects by itself; once on 2.15.1, a memory stream did so only after a leader
+     * change.
      */
     public List<StreamState> unheard(StreamState stream) {
         return stream.now().origins().stream()
@@ -231,30 +237,37 @@ public record ClusterSnapshot(
                 .toList();
     }
 
-    /** The oldest release that a server of this cluster runs, which limits what the cluster can do; empty if none answers. */
+    /** Returns the oldest running version, which limits what the cluster can do; empty if no server responded. */
     public Optional<ServerVersion> release() {
         return members().stream().map(ServerState::version).min(Comparator.naturalOrder());
     }
 
-    /** The servers of this cluster. With gateways or leaf nodes, servers of other clusters answer as well. */
+    /** Returns the servers of this cluster, without those that responded through gateways or leaf nodes. */
     public List<ServerState> members() {
         return servers.stream().filter(s -> s.cluster().equals(cluster)).toList();
     }
 
     /**
-     * The servers of other clusters that vote in the same meta group: gateways make one group of several clusters, and
-     * their streams stay apart. A leaf cluster with a domain of its own has another group, often with the same names.
+     * Returns the servers of other clusters that vote in the same meta group. Gateways join clusters into one meta
+     * group. A leaf cluster with its own domain has a separate one, often with the same server names.
      */
     public List<ServerState> partners() {
         return servers.stream()
                 .filter(s -> !s.cluster().equals(cluster) && Objects.equals(s.domain(), domain) && !s.greetedOnly())
-                .filter(s -> meta.members().isEmpty()
-                        ? s.now().meta() != null && s.now().meta().clusterSize() == meta.size() && meta.size() > 0
-                        : meta.counts(s.peer()))
+                .filter(this::votesInMetaGroup)
                 .toList();
     }
 
-    /** The servers that answer and can vote in the meta group, whatever their cluster. */
+    /** Without a list of members, a server that reports a group of the same size is taken to be in it. */
+    private boolean votesInMetaGroup(ServerState server) {
+        if (!meta.members().isEmpty()) {
+            return meta.counts(server.peer());
+        }
+        ServerState.MetaView view = server.now().meta();
+        return view != null && meta.size() > 0 && view.clusterSize() == meta.size();
+    }
+
+    /** Returns the responding servers that can vote in the meta group, whatever their cluster. */
     public List<ServerState> voters() {
         return Stream.concat(members().stream(), partners().stream()).toList();
     }

@@ -12,11 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A consumer of a stream.
  *
- * @param durable whether it stays without a client
  * @param replicas as configured; 0 means as many as the stream has
- * @param json its configuration as canonical JSON; unredacted if it comes from a server
- * @param members members of its raft group; empty if only the meta leader knows the consumer, because no server that
- * answers has a copy
+ * @param json the configuration as canonical JSON; unredacted if it comes from a server
+ * @param members the members of its Raft group; empty if no reachable server has a replica
+ * @param now null if the consumer has no leader
  */
 public record ConsumerState(
         @JsonProperty("name") String name,
@@ -26,7 +25,7 @@ public record ConsumerState(
         @JsonProperty("members") List<Member> members,
         @JsonProperty("now") @Key(passing = true) @Nullable Now now) {
     public ConsumerState {
-        members = InOrder.of(members, Member.BY_PEER);
+        members = members.stream().sorted(Member.BY_PEER).toList();
     }
 
     /** Parses {@link #json}. Keep the result if you need several settings. */
@@ -38,22 +37,21 @@ public record ConsumerState(
         return new ConsumerState(name, durable, replicas, JsonRedaction.redact(json), members, now);
     }
 
-    /** A consumer that only the meta leader knows: no server reports its configuration, which may be of any kind. */
+    /** Creates a consumer that the meta leader lists, but whose configuration and replicas no server reports. */
     public static ConsumerState unseen(String name) {
         return new ConsumerState(name, false, 0, "{}", List.of(), null);
     }
 
-    /** The same consumer with other members and values. */
     public ConsumerState with(List<Member> others, @Nullable Now values) {
         return new ConsumerState(name, durable, replicas, json, others, values);
     }
 
-    /** Returns whether only the meta leader knows it. */
+    /** Returns whether the meta leader lists the consumer, but no reachable server has a replica. */
     public boolean unseen() {
         return members.isEmpty() && now == null;
     }
 
-    /** Returns whether its position matters: other consumers come and go with their clients. */
+    /** Returns whether the consumer is or may be durable. Ephemeral consumers come and go with their clients. */
     public boolean counts() {
         return durable || unseen();
     }
@@ -64,31 +62,32 @@ public record ConsumerState(
     }
 
     /**
-     * Returns whether it has a replica that is behind, on a server that answers: if the other replicas left now, the consumer
-     * would start anew.
+     * Returns whether a replica on a reachable server is behind. The consumer would lose its position if the other
+     * replicas were removed now.
      */
     public boolean catchingUp(Predicate<Member> answers) {
         return durable && now != null && members.stream().anyMatch(m -> answers.test(m) && !m.keepsUp());
     }
 
-    /** Returns whether nobody leads it although enough of its members answer. It delivers nothing. */
+    /** Returns whether a durable consumer has a quorum but no leader, and so delivers nothing. */
     public boolean leaderless(Predicate<Member> answers) {
         return durable && now == null && !members.isEmpty() && !away(answers);
     }
 
-    /** Returns whether it has fewer members than replicas, while its stream has this many. */
+    /** Returns whether a durable consumer with a leader has fewer members than it should have. */
     public boolean lacks(int streamReplicas) {
         int wanted = replicas == 0 ? streamReplicas : Math.min(replicas, streamReplicas);
         return durable && now != null && members.size() < wanted;
     }
 
     /**
-     * The values that change by themselves, as the consumer's leader reports them; null without a leader.
+     * The position of a consumer, as its leader reports it.
      *
-     * @param delivered last stream sequence that was delivered
-     * @param ackFloor stream sequence up to which all messages are acknowledged
-     * @param pending number of matching messages that were not delivered yet
-     * @param ackPending number of messages delivered but not acknowledged
+     * @param delivered the last stream sequence that was delivered
+     * @param deliveredConsumer the consumer sequence of that delivery
+     * @param ackFloor the stream sequence up to which all messages are acknowledged
+     * @param pending the number of matching messages that were not delivered yet
+     * @param ackPending the number of messages that were delivered but not acknowledged
      */
     public record Now(
             @JsonProperty("leader") ServerName leader,

@@ -14,122 +14,155 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for statements of a snapshot that no cluster can make together, since each server reports its own copies and its
- * own leadership. Plans count copies, so nothing may be planned from a snapshot that contradicts itself.
+ * Checks a snapshot for statements that no real cluster can make together, given that each server reports only its own
+ * replicas and its own leadership. Plans count replicas, so nothing may be planned from an inconsistent snapshot.
  */
 public final class Contradiction {
-    private final Set<ServerName> answering;
+    private final Set<ServerName> responding;
 
-    /** Each is a hash, and the same few names are in every stream. */
-    private final Map<ServerName, String> peers = new HashMap<>();
+    /** Caches peer ids, which are SHA-256 hashes of the few names that occur in every group. */
+    private final Map<ServerName, String> peerIds = new HashMap<>();
 
-    private @Nullable String found;
+    private @Nullable String firstContradiction;
 
     private Contradiction(ClusterSnapshot snapshot) {
-        answering = snapshot.servers().stream().map(ServerState::name).collect(Collectors.toSet());
-        for (ServerState server : snapshot.servers()) {
-            named(server.name(), server.peer(), "the cluster");
-        }
-        meta(snapshot.meta());
-        var streams = new HashSet<List<String>>();
-        for (StreamState stream : snapshot.streams()) {
-            var group = new Group(stream, null);
-            claim(streams.add(List.of(stream.account(), stream.name())), "%s is listed twice", group);
-            stream(stream, group);
-        }
+        responding = snapshot.servers().stream().map(ServerState::name).collect(Collectors.toSet());
     }
 
-    /** A group of a stream or its consumer; its name is needed only if there is a contradiction. */
-    private record Group(StreamState stream, @Nullable ConsumerState consumer) {
-        @Override
-        public String toString() {
-            return (consumer == null ? "" : "the consumer " + Messages.of(consumer.name()) + " of ") + "the stream "
-                    + Messages.of(stream.name()) + " of " + Messages.of(stream.account());
-        }
-    }
-
-    /** The first contradiction, as the end of a sentence; empty if there is none. */
+    /** Returns the first contradiction, as the end of a sentence; empty if the snapshot is consistent. */
     public static Optional<String> in(ClusterSnapshot snapshot) {
-        return Optional.ofNullable(new Contradiction(snapshot).found);
+        var check = new Contradiction(snapshot);
+        check.checkSnapshot(snapshot);
+        return Optional.ofNullable(check.firstContradiction);
     }
 
-    /** Notes the first statement that does not hold. */
-    @FormatMethod
-    private void claim(boolean holds, @FormatString String otherwise, @Nullable Object... values) {
-        if (!holds && found == null) {
-            found = Messages.text(otherwise, values);
+    private void checkSnapshot(ClusterSnapshot snapshot) {
+        for (ServerState server : snapshot.servers()) {
+            checkPeerId(server.name(), server.peer(), "the cluster");
+        }
+        checkMetaGroup(snapshot.meta());
+        var streamIds = new HashSet<List<String>>();
+        for (StreamState stream : snapshot.streams()) {
+            String group = "the stream " + Messages.of(stream.name()) + " of " + Messages.of(stream.account());
+            if (!streamIds.add(List.of(stream.account(), stream.name()))) {
+                report("%s is listed twice", group);
+            }
+            checkStream(stream, group);
         }
     }
 
-    private void named(ServerName name, String peer, Object where) {
-        String own = peers.computeIfAbsent(name, ServerName::peerId);
-        claim(own.equals(peer), """
-                in %s, the server `%s` has the peer id `%s`, but the one of its name is
-                `%s`""", where, name, peer, own);
+    private void checkPeerId(ServerName name, String peer, String group) {
+        if (!peerIdOf(name).equals(peer)) {
+            report(
+                    "in %s, the server `%s` has the peer id `%s`, but the one of its name is `%s`",
+                    group, name, peer, peerIdOf(name));
+        }
     }
 
-    private void meta(MetaGroup meta) {
-        String name = "the meta group";
-        int listed = meta.members().size();
-        claim(meta.size() >= listed, "%s has %s members, but lists %s", name, meta.size(), listed);
-        for (ServerName claim : meta.now().claims()) {
-            claim(answering.contains(claim), "`%s` claims to lead %s, but did not answer", claim, name);
+    private void checkMetaGroup(MetaGroup meta) {
+        String group = "the meta group";
+        if (meta.size() < meta.members().size()) {
+            report(
+                    "%s has %s members, but lists %s",
+                    group, meta.size(), meta.members().size());
+        }
+        for (ServerName claimant : meta.now().claims()) {
+            if (!responding.contains(claimant)) {
+                report("`%s` claims to lead %s, but did not answer", claimant, group);
+            }
         }
         ServerName leader = meta.now().leader();
-        boolean claims = leader == null || meta.now().claims().equals(List.of(leader));
-        claim(claims, "`%s` leads %s, but does not claim to", leader, name);
-        members(meta.members(), leader, name);
+        if (leader != null && !meta.now().claims().equals(List.of(leader))) {
+            report("`%s` leads %s, but does not claim to", leader, group);
+        }
+        checkMembers(meta.members(), leader, group);
     }
 
-    private void stream(StreamState stream, Group name) {
-        ServerName leader = stream.now().leader();
-        int replicas = stream.config().replicas();
-        claim(replicas >= 0, "%s has %s replicas", name, replicas);
-        members(stream.members(), leader, name);
-        boolean held = !stream.now().copies().isEmpty();
-        claim(!held || !stream.members().isEmpty(), "%s has copies, but no members", name);
-        claim(!held || replicas > 0, "%s has copies, but no replicas", name);
-        var holders = new HashSet<ServerName>();
-        for (StreamState.Copy copy : stream.now().copies()) {
-            ServerName server = copy.server();
-            claim(answering.contains(server), "`%s` reports a copy of %s, but did not answer", server, name);
-            claim(holders.add(server), "`%s` reports two copies of %s", server, name);
-            claim(possible(copy), """
-                    the copy of %s on `%s` has %s messages from %s to
-                    %s""", name, server, copy.messages(), copy.firstSequence(), copy.lastSequence());
+    private void checkStream(StreamState stream, String group) {
+        if (stream.config().replicas() < 0) {
+            report("%s has %s replicas", group, stream.config().replicas());
         }
-        claim(leader == null || holders.contains(leader), "`%s` leads %s, but reports no copy of it", leader, name);
+        checkMembers(stream.members(), stream.now().leader(), group);
+        checkReplicas(stream, group);
         for (ConsumerState consumer : stream.consumers()) {
-            ServerName leads = consumer.now() == null ? null : consumer.now().leader();
-            members(consumer.members(), leads, new Group(stream, consumer));
+            ServerName leader = consumer.now() == null ? null : consumer.now().leader();
+            checkMembers(consumer.members(), leader, "the consumer " + Messages.of(consumer.name()) + " of " + group);
         }
     }
 
-    /** Sequences that were never used, and messages that were deleted, make a copy have fewer messages than sequences. */
-    private static boolean possible(StreamState.Copy copy) {
-        long sequences = copy.lastSequence() - copy.firstSequence() + 1;
-        return copy.messages() >= 0
-                && copy.bytes() >= 0
-                && copy.firstSequence() >= 0
-                && copy.lastSequence() >= 0
-                && sequences >= 0
-                && (copy.messages() == 0 || copy.messages() <= sequences);
-    }
-
-    private void members(List<Member> members, @Nullable ServerName leader, Object name) {
-        var known = new HashSet<String>();
-        for (Member member : members) {
-            claim(known.add(member.peer()), "%s counts the peer `%s` twice", name, member.peer());
-            if (member.name() != null) {
-                named(member.name(), member.peer(), name);
+    private void checkReplicas(StreamState stream, String group) {
+        boolean hasReplicas = !stream.now().copies().isEmpty();
+        if (hasReplicas && stream.members().isEmpty()) {
+            report("%s has copies, but no members", group);
+        }
+        if (hasReplicas && stream.config().replicas() <= 0) {
+            report("%s has copies, but no replicas", group);
+        }
+        var holders = new HashSet<ServerName>();
+        for (StreamState.Copy replica : stream.now().copies()) {
+            ServerName server = replica.server();
+            if (!responding.contains(server)) {
+                report("`%s` reports a copy of %s, but did not answer", server, group);
             }
-            long lag = member.now().lag();
-            claim(lag >= 0, "%s has a member that is %s entries behind", name, lag);
+            if (!holders.add(server)) {
+                report("`%s` reports two copies of %s", server, group);
+            }
+            if (!isPlausible(replica)) {
+                report(
+                        "the copy of %s on `%s` has %s messages from %s to %s",
+                        group, server, replica.messages(), replica.firstSequence(), replica.lastSequence());
+            }
         }
-        if (leader != null) {
-            boolean counted = known.isEmpty() || known.contains(peers.computeIfAbsent(leader, ServerName::peerId));
-            claim(answering.contains(leader), "`%s` leads %s, but did not answer", leader, name);
-            claim(counted, "`%s` leads %s, but is no member of it", leader, name);
+        ServerName leader = stream.now().leader();
+        if (leader != null && !holders.contains(leader)) {
+            report("`%s` leads %s, but reports no copy of it", leader, group);
+        }
+    }
+
+    /** A replica can have fewer messages than sequences, because of deletions and unused sequences, but never more. */
+    private static boolean isPlausible(StreamState.Copy replica) {
+        long sequences = replica.lastSequence() - replica.firstSequence() + 1;
+        return replica.messages() >= 0
+                && replica.bytes() >= 0
+                && replica.firstSequence() >= 0
+                && replica.lastSequence() >= 0
+                && replica.messages() <= sequences;
+    }
+
+    private void checkMembers(List<Member> members, @Nullable ServerName leader, String group) {
+        var peers = new HashSet<String>();
+        for (Member member : members) {
+            if (!peers.add(member.peer())) {
+                report("%s counts the peer `%s` twice", group, member.peer());
+            }
+            if (member.name() != null) {
+                checkPeerId(member.name(), member.peer(), group);
+            }
+            if (member.now().lag() < 0) {
+                report(
+                        "%s has a member that is %s entries behind",
+                        group, member.now().lag());
+            }
+        }
+        if (leader == null) {
+            return;
+        }
+        if (!responding.contains(leader)) {
+            report("`%s` leads %s, but did not answer", leader, group);
+        }
+        if (!peers.isEmpty() && !peers.contains(peerIdOf(leader))) {
+            report("`%s` leads %s, but is no member of it", leader, group);
+        }
+    }
+
+    private String peerIdOf(ServerName name) {
+        return peerIds.computeIfAbsent(name, ServerName::peerId);
+    }
+
+    @FormatMethod
+    private void report(@FormatString String format, @Nullable Object... values) {
+        if (firstContradiction == null) {
+            firstContradiction = Messages.text(format, values);
         }
     }
 }

@@ -8,27 +8,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meta group, assembled from the reports of the servers. Its members are those that the leader lists, including
- * itself: that list alone decides, and a server missing there does not count even while it runs and follows.
+ * The meta group, assembled from the reports of all servers. Only the leader's list of members is authoritative: a
+ * server that is missing from it is not a member, even while it runs and follows.
  *
- * @param size size reported by the leader; without a leader, the largest size that any server reports
- * @param members members reported by the leader; without a leader, those that followers know
+ * @param size the size that the leader reports; without a leader, the largest size that any server reports
+ * @param members the members that the leader reports, including itself; without a leader, those that followers know
  */
 public record MetaGroup(
         @JsonProperty("size") int size,
         @JsonProperty("members") List<Member> members,
         @JsonProperty("now") @Key(passing = true) Now now) {
-    /** A member that the leader has not heard of for so long may be dead: members report every second. */
+    /** Members send a heartbeat every second; one that the leader has not heard from for this long may be dead. */
     public static final Duration LATELY = Duration.ofSeconds(2);
 
     public MetaGroup {
-        members = InOrder.of(members, Member.BY_PEER);
+        members = members.stream().sorted(Member.BY_PEER).toList();
     }
 
     /**
-     * The values that change by themselves.
+     * The leadership of the meta group.
      *
-     * @param leader the one server that claims to be the leader; null if none does, or more than one
+     * @param leader the server that claims to be the leader; null if none does, or more than one
      * @param claims all servers that claim to be the leader
      */
     public record Now(
@@ -40,36 +40,34 @@ public record MetaGroup(
     }
 
     /**
-     * Returns whether the leader heard of a server a moment ago: then it runs, even if it did not answer. Only the time
-     * counts, since leaders call a member current for up to 150 s after a SIGKILL.
+     * Returns whether the leader has just heard from a server, which proves that it runs even if it did not respond to
+     * us. The {@code current} flag proves nothing: it stays set for up to 150 s after a SIGKILL.
      */
     public boolean hears(ServerName server) {
         return members.stream().anyMatch(m -> m.is(server) && !countsOn(m).isZero());
     }
 
-    /** How long a member still counts as heard of a moment ago if nothing more is heard; zero if it does not. */
+    /** Returns how long the last heartbeat of a member still proves that it runs; zero if it no longer does. */
     public Duration countsOn(Member member) {
         Duration silent = member.now().active();
         boolean heard = now.leader() != null && !member.now().offline() && !silent.isZero();
         return heard && silent.compareTo(LATELY) < 0 ? LATELY.minus(silent) : Duration.ZERO;
     }
 
-    /** Returns whether the peer with this id is one of the members that are known. */
     public boolean counts(String peer) {
         return members.stream().anyMatch(m -> m.peer().equals(peer));
     }
 
-    /** Returns whether a server is one of the members that are known. */
     public boolean counts(ServerName server) {
         return members.stream().anyMatch(m -> m.is(server));
     }
 
-    /** Returns whether a server is a member, or may be one: without a leader, snapshots of earlier releases do not have them. */
+    /** Returns whether a server is a member, or the members are unknown, as in older snapshots without a leader. */
     public boolean mayCount(ServerName server) {
         return members.isEmpty() || counts(server);
     }
 
-    /** The number of members in a majority, whether or not a rescue is active. */
+    /** Returns the natural quorum, which ignores an active rescue. */
     public int majority() {
         return size / 2 + 1;
     }

@@ -6,6 +6,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.Inline;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Key;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -13,12 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server that answered over the system account.
+ * A server that responded over the system account, or that only sent its INFO greeting.
  *
- * @param peer its id in raft groups, derived from its name
- * @param cluster name of its cluster; empty for a server outside any cluster
- * @param site its site in the topology; null without a topology, or for a server that the topology does not have
- * @param tags tags as nats-server reports them, in lower case
+ * @param peer its id in Raft groups, derived from its name
+ * @param cluster the name of its cluster; empty for a standalone server
+ * @param site its site in the topology; null without a topology, or if the topology does not declare the server
+ * @param tags as nats-server reports them, in lower case
  */
 public record ServerState(
         @JsonProperty("name") ServerName name,
@@ -34,23 +35,24 @@ public record ServerState(
         tags = List.copyOf(tags);
     }
 
-    /** The tags that decide whether a replica is in its place: the one that only keeps new replicas away is not among them. */
+    /**
+     * Returns the tags without {@link Tag#NO_STREAMS}, which keeps new replicas away but does not misplace old ones.
+     */
     public List<String> openTags() {
         return tags.stream().filter(t -> !t.equals(Tag.NO_STREAMS)).toList();
     }
 
-    /** The same server, which has told more. */
     public ServerState with(JetStream state, Now values) {
         return new ServerState(name, peer, version, cluster, domain, site, tags, state, values);
     }
 
-    /** From this part of a limit on, in percent, a server is nearly full. */
+    /** The percentage of a storage limit from which a server or account is nearly full. */
     public static final int NEARLY_FULL = 85;
 
-    /** The kinds of storage, as streams name them; each has a limit of its own. */
+    /** The values of a stream's {@code storage} setting. A server has a separate limit for each. */
     public static final List<String> STORAGES = List.of("file", "memory");
 
-    /** How many routes and gateways it has closed since its start because they were too slow. */
+    /** Returns how many routes and gateways the server has closed as slow consumers since it started. */
     public long slow() {
         return now.links() == null ? 0 : now.links().slow();
     }
@@ -59,38 +61,34 @@ public record ServerState(
     public enum JetStream {
         @JsonProperty("enabled")
         ENABLED,
-        /**
-         * The server was configured without JetStream, or has shut it down, as after its removal from the meta group.
-         */
+        /** JetStream is not configured, or has shut down, as after the server's removal from the meta group. */
         @JsonProperty("disabled")
         DISABLED,
-        /** The server answered a ping but not the request about its JetStream. */
+        /** The server did not respond to the JetStream request. */
         @JsonProperty("unknown")
         UNKNOWN
     }
 
-    /** Returns whether it was started less than a minute ago, by its own clock: it may still be joining its groups. */
+    /** Returns whether the server started less than a minute ago, and so may still be joining its Raft groups. */
     public boolean young() {
-        return now.started() != null
-                && now.links() != null
-                && Duration.between(
-                                        OffsetDateTime.parse(now.started()),
-                                        OffsetDateTime.parse(now.links().at()))
-                                .toMinutes()
-                        == 0;
+        if (now.started() == null || now.links() == null) {
+            return false;
+        }
+        OffsetDateTime serverTime = OffsetDateTime.parse(now.links().at());
+        return Duration.between(OffsetDateTime.parse(now.started()), serverTime).toMinutes() == 0;
     }
 
     /**
-     * The values that change by themselves.
+     * The state of the running process.
      *
-     * @param id id of this run of the process, new at each start
-     * @param started start time of the process as RFC 3339, or null if it was not reported
-     * @param configDigest digest of the running configuration, {@code sha256:...}; from nats-server 2.11 on
-     * @param configured when it read its configuration last, at its start or a reload, as RFC 3339; null if it was not asked
-     * @param meta the meta group as this server sees it; only a server that claims to be the leader is reliable
-     * @param usage what JetStream stores there
-     * @param settings the settings that it reports, as JSON with the names of a configuration; null if it was not asked
-     * @param links how it is connected; null if it was not heard through the cluster
+     * @param id the server id, which is new at each start
+     * @param started the start time as RFC 3339; null if it was not reported
+     * @param configDigest the digest of the running configuration, {@code sha256:...}; from nats-server 2.11 on
+     * @param configured when the configuration was last loaded, as RFC 3339; null if VARZ was not requested
+     * @param meta the meta group as this server sees it; reliable only if the server claims to be the leader
+     * @param settings the reported settings, as JSON with the keys of a configuration file; null if VARZ was not
+     *     requested
+     * @param links its connections; null if it was not reached through the cluster
      */
     public record Now(
             @JsonProperty("id") String id,
@@ -104,7 +102,7 @@ public record ServerState(
             String settings,
 
             @JsonProperty("links") @Nullable Links links) {
-        /** The values of a server that reports no limit, and was not asked when it read its configuration. */
+        /** Creates the state of a server whose limits, settings and connections are unknown. */
         public Now(
                 String id,
                 @Nullable String started,
@@ -115,18 +113,18 @@ public record ServerState(
             this(id, started, configDigest, null, meta, new Usage(storage, memory, 0, 0), null, null);
         }
 
-        /** The same values of a server that sees the meta group in another way. */
         public Now with(MetaView view) {
             return new Now(id, started, configDigest, configured, view, usage, settings, links);
         }
     }
 
     /**
-     * How much JetStream stores on a server, in bytes.
+     * The JetStream storage of a server, in bytes.
      *
-     * @param storage its files
-     * @param storageLimit what its files may take; 0 if it does not report it
-     * @param memoryLimit what it may keep in memory; 0 if it does not report it
+     * @param storage the file storage in use
+     * @param memory the memory storage in use
+     * @param storageLimit {@code max_file_store}; 0 if it was not reported
+     * @param memoryLimit {@code max_memory_store}; 0 if it was not reported
      */
     @Inline
     public record Usage(
@@ -138,15 +136,16 @@ public record ServerState(
 
             @JsonProperty("memory_limit") @Key(optional = true)
             long memoryLimit) {
-        /** That of a server that tells nothing about it. */
         public static final Usage NONE = new Usage(0, 0, 0, 0);
 
-        /** How much of a kind of storage is in use, in percent; 0 if it reports no limit. */
+        /** Returns the percentage in use of {@code file} or {@code memory} storage; 0 if the limit is unknown. */
         public long filled(String kind) {
             return limit(kind) > 0 ? Math.round(100.0 * used(kind) / limit(kind)) : 0;
         }
 
-        /** Returns whether a kind of storage is at its limit, so that it stores nothing more there (2.10 to 2.15). */
+        /**
+         * Returns whether a kind of storage is at its limit. The server then stores nothing more in it (2.10 to 2.15).
+         */
         public boolean full(String kind) {
             return limit(kind) > 0 && used(kind) >= limit(kind);
         }
@@ -161,16 +160,16 @@ public record ServerState(
     }
 
     /**
-     * How a server is connected, as it tells.
+     * The connections that a server reports.
      *
-     * @param at the time at the server, RFC 3339
-     * @param routes servers to which it has a route
-     * @param gateways clusters to which it has a gateway connection
-     * @param leafs servers that are connected to it as leaf nodes; null if it was not asked
-     * @param certificate when the first of its certificates ends, RFC 3339; null if it has none, or if its release does not
-     * tell (before 2.11.12, 2.12.4 and 2.14.0)
-     * @param slow how many routes and gateways it has cut off since its start because they were too slow
-     * @param trips how long a message and its answer take on its routes; empty if it was not asked
+     * @param at the server's clock at the time of the report, RFC 3339
+     * @param routes the servers to which it has a route
+     * @param gateways the clusters to which it has a gateway connection
+     * @param leafs the servers that are connected to it as leaf nodes; null if unknown
+     * @param certificate when the first of its certificates expires, RFC 3339; null if it has none, or if its version
+     *     does not report that (before 2.11.12, 2.12.4 and 2.14.0)
+     * @param slow how many routes and gateways it has closed as slow consumers since it started
+     * @param trips the round-trip times of its routes; empty if ROUTEZ was not requested
      */
     public record Links(
             @JsonProperty("at") String at,
@@ -194,13 +193,13 @@ public record ServerState(
             @JsonProperty("time_ns") Duration time) {}
 
     /**
-     * The meta group as one server sees it. Followers of 2.10 to 2.14 name a dead leader for more than 20 s.
+     * The meta group as one server sees it. Followers on 2.10 to 2.14 name a dead leader for more than 20 s.
      *
-     * @param leader the server that it names as leader; null if it knows none
-     * @param clusterSize number of members that it counts; 0 if it does not report it
-     * @param quorumNeeded number of members that a decision needs; 0 up to 2.14, which do not report it
-     * @param rescue whether a lowered quorum is active, from 2.15 on
-     * @param log its log of the group; null if it was not asked for it
+     * @param leader null if the server knows none
+     * @param clusterSize the number of members; 0 if it was not reported
+     * @param quorumNeeded the quorum; 0 up to 2.14, which do not report it
+     * @param rescue whether META.RESCUE has lowered the quorum, from 2.15 on
+     * @param log the server's Raft log; null if it was not requested
      */
     public record MetaView(
             @JsonProperty("leader") @Nullable ServerName leader,
@@ -208,43 +207,42 @@ public record ServerState(
             @JsonProperty("quorum_needed") int quorumNeeded,
             @JsonProperty("rescue") boolean rescue,
             @JsonProperty("log") @Nullable MetaLog log) {
-        /** A view without the log. */
         public MetaView(@Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue) {
             this(leader, clusterSize, quorumNeeded, rescue, null);
         }
     }
 
     /**
-     * The log in which a server keeps what the meta group decided. Once a minute, a server puts the decisions into its
-     * saved state and shortens the log.
+     * A server's Raft log of the meta group. Once a minute, the server writes a Raft snapshot and compacts the log.
      *
-     * @param last the number of the last entry; 0 for a server that came back empty
-     * @param unsaved the number of decisions that are not in the saved state yet
+     * @param last the index of the last entry; 0 for a server that restarted with an empty store
+     * @param unsaved the number of applied entries that are not in a Raft snapshot yet
      */
     public record MetaLog(
             @JsonProperty("last") long last,
             @JsonProperty("unsaved") long unsaved) {}
 
     /**
-     * Returns whether the server greets new connections but was not reached through the cluster: only the answer to a
-     * ping contains its start time.
+     * Returns whether the server sent its INFO greeting but was not reached through the cluster. Only the reply to a
+     * ping contains the start time.
      */
     public boolean greetedOnly() {
         return now.started() == null && jetstream == JetStream.UNKNOWN;
     }
 
-    /**
-     * Returns whether the server came back empty and has learned nothing yet: from 2.12 on, its vote counts only when all
-     * members vote.
-     */
+    /** Returns whether the server has an empty Raft log. From 2.12 on, its vote counts only if all members vote. */
     public boolean emptyVoter() {
         return now.meta() != null
                 && now.meta().log() != null
                 && now.meta().log().last() == 0;
     }
 
-    /** Returns whether the server claims to be the leader of the meta group. */
     public boolean namesItselfLeader() {
         return now.meta() != null && name.equals(now.meta().leader());
+    }
+
+    /** Returns whether the server is known to run with a gateway configuration. */
+    public boolean hasGatewayListener() {
+        return now.settings() != null && JsonText.tree(now.settings()).has("gateway");
     }
 }

@@ -10,11 +10,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream's configuration as the server reports it.
+ * A stream's configuration as the server reports it. The settings that most code needs are components; {@link #parsed}
+ * gives the others.
  *
  * @param placementCluster the cluster that its placement names
- * @param json the whole configuration as canonical JSON (keys sorted, no spaces), so that an update can repeat the
- * unchanged parts. It is unredacted if it comes from a server: use {@link #redacted} for anything that is printed or saved
+ * @param json the entire configuration as canonical JSON (keys sorted, no spaces). It is unredacted if it comes from a
+ *     server: use {@link #redacted} for anything that is printed or saved
  */
 @Inline
 public record StreamConfig(
@@ -25,6 +26,9 @@ public record StreamConfig(
         @JsonProperty("storage") String storage,
         @JsonProperty("retention") String retention,
         @JsonProperty("config") @Key(json = true) String json) {
+
+    /** The configuration of a stream without a reachable replica. No server reports it, not even for STREAM.INFO. */
+    public static final StreamConfig UNKNOWN = new StreamConfig(0, null, List.of(), List.of(), "", "", "{}");
 
     public StreamConfig {
         placementTags = List.copyOf(placementTags);
@@ -64,7 +68,7 @@ public record StreamConfig(
         return !json.isEmpty() && !json.equals("{}");
     }
 
-    /** The names of the streams that it sources. */
+    /** Returns the distinct names of the streams that this one sources. */
     public List<String> sources() {
         return parsed().sources().stream().map(StreamSource::name).distinct().toList();
     }

@@ -9,14 +9,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream.
+ * A stream with its Raft group, replicas and consumers.
  *
- * @param members members of its raft group reported by its leader, including the leader; without a leader, the longest
- * list reported by a server with a copy; empty if no server that answered has a copy
+ * @param members the members that the leader reports, including itself; without a leader, the longest list that a
+ *     replica reports; empty if no reachable server has a replica
  */
 public record StreamState(
         @JsonProperty("account") String account,
@@ -25,17 +24,11 @@ public record StreamState(
         @JsonProperty("members") List<Member> members,
         @JsonProperty("consumers") List<ConsumerState> consumers,
         @JsonProperty("now") @Key(passing = true) Now now) {
-    private static final Pattern HOLES = Pattern.compile(
-            "\"max_msgs_per_subject\":[1-9]|\"allow_msg_ttl\":true|\"subject_delete_marker_ttl\":[1-9]");
-
-    private static final Comparator<ConsumerState> CONSUMERS = Comparator.comparing(ConsumerState::name);
-    private static final Comparator<Copy> COPIES =
-            Comparator.comparing(c -> c.server().text());
-    private static final Comparator<Origin> ORIGINS = Comparator.comparing(Origin::name);
-
     public StreamState {
-        members = InOrder.of(members, Member.BY_PEER);
-        consumers = InOrder.of(consumers, CONSUMERS);
+        members = members.stream().sorted(Member.BY_PEER).toList();
+        consumers = consumers.stream()
+                .sorted(Comparator.comparing(ConsumerState::name))
+                .toList();
     }
 
     /** Returns this stream without the values that look like secrets in its and its consumers' configurations. */
@@ -45,24 +38,15 @@ public record StreamState(
         return new StreamState(account, name, config.redacted(), members, redactedConsumers, now);
     }
 
-    /** The same stream with other groups and values. */
     public StreamState with(List<Member> group, List<ConsumerState> others, Now values) {
         return new StreamState(account, name, config, group, others, values);
     }
 
-    /** Returns whether the name of a member of its raft group, or that of a consumer, is unknown. */
-    boolean nameless() {
-        boolean nameless = Member.nameless(members);
-        for (ConsumerState consumer : consumers) {
-            nameless |= Member.nameless(consumer.members());
-        }
-        return nameless;
-    }
-
     /**
-     * The copy of a member that ends after the copy of the leader; the fullest if there are several. The leader never
-     * takes what is missing from such a copy: empty members elect a leader while the only server with the messages is
-     * silent or stalls (seen from 2.10.27 to 2.15.1), and once it is back, it is overwritten or left behind for good.
+     * Returns the member's replica that is furthest ahead of the leader's, if any is ahead. A leader never takes
+     * messages from a follower. This happens when empty members elect a leader while the only server with the messages
+     * is down or stalled (seen from 2.10.27 to 2.15.1); once that server is back, its replica is overwritten or never
+     * synchronised.
      */
     public Optional<Copy> ahead() {
         Optional<Copy> leading = copy(now.leader());
@@ -73,42 +57,39 @@ public record StreamState(
                         .thenComparing(c -> c.server().text(), Comparator.reverseOrder())));
     }
 
-    /** The only copy with messages, if it is kept in memory: they are lost when its server stops or restarts. */
+    /** Returns the only replica with messages of a memory stream. They are lost when its server stops or restarts. */
     public Optional<Copy> onlyInMemory() {
         List<Copy> held = now.copies().stream().filter(c -> c.messages() > 0).toList();
-        return config.storage().equals("memory") && held.size() == 1 ? Optional.of(held.get(0)) : Optional.empty();
+        return config.isMemoryStorage() && held.size() == 1 ? Optional.of(held.get(0)) : Optional.empty();
     }
 
-    /**
-     * How the stream went back since an earlier look, as a sentence. Its last sequence never goes back by itself, whatever is
-     * deleted or expires. The number of messages does: limits move the first sequence, and work queues, interest, a limit
-     * for each subject and message TTLs leave holes. It is only compared where none of these can be the cause.
-     */
+    /** Describes the messages that the stream has lost since an earlier observation; empty if it has lost none. */
     public Optional<String> wentBack(StreamState before) {
-        Optional<Copy> then = before.standing();
-        Optional<Copy> now = standing();
-        if (then.isEmpty()) {
+        Copy earlier = before.standing().orElse(null);
+        Copy current = standing().orElse(null);
+        if (earlier == null) {
             return Optional.empty();
         }
-        Copy had = then.get();
-        if (now.isEmpty()) {
-            return Optional.of("The stream held messages up to " + had.lastSequence() + ", but no copy is left.");
+        if (current == null) {
+            return Optional.of("The stream held messages up to " + earlier.lastSequence() + ", but no copy is left.");
         }
-        Copy has = now.get();
-        if (has.lastSequence() < had.lastSequence()) {
-            return Optional.of("The stream ends at " + has.lastSequence() + ", but ended at " + had.lastSequence()
-                    + " before: acknowledged messages may be lost.");
+        // Deletion and expiry never lower the last sequence.
+        if (current.lastSequence() < earlier.lastSequence()) {
+            return Optional.of("The stream ends at " + current.lastSequence() + ", but ended at "
+                    + earlier.lastSequence() + " before: acknowledged messages may be lost.");
         }
-        return has.messages() < had.messages()
-                        && has.firstSequence() == had.firstSequence()
-                        && before.config().retention().equals("limits")
-                        && !HOLES.matcher(before.config().json()).find()
-                ? Optional.of("The stream holds " + has.messages() + " messages, but held " + had.messages()
-                        + " before, from the same first sequence on: acknowledged messages may be lost.")
-                : Optional.empty();
+        // They do lower the message count: limits advance the first sequence, and other settings leave holes.
+        if (current.messages() < earlier.messages()
+                && current.firstSequence() == earlier.firstSequence()
+                && before.config().hasLimitsRetention()
+                && !before.config().parsed().canExpireInteriorMessages()) {
+            return Optional.of("The stream holds " + current.messages() + " messages, but held " + earlier.messages()
+                    + " before, from the same first sequence on: acknowledged messages may be lost.");
+        }
+        return Optional.empty();
     }
 
-    /** The leader's copy, which is authoritative; without a leader, the copy that reaches furthest. */
+    /** Returns the leader's replica; without a leader, the replica with the highest last sequence. */
     private Optional<Copy> standing() {
         return now.copies().stream()
                 .max(Comparator.comparing((Copy c) -> c.server().equals(now.leader()))
@@ -117,40 +98,33 @@ public record StreamState(
                         .thenComparing(c -> c.server().text()));
     }
 
-    /** The bytes of its fullest copy. */
+    /** Returns the size of the largest replica. */
     public long bytes() {
         return most(Copy::bytes);
     }
 
-    /** The greatest of these numbers of its copies. */
-    public long most(ToLongFunction<Copy> number) {
-        long most = 0;
-        for (Copy copy : now.copies()) {
-            most = Math.max(most, number.applyAsLong(copy));
-        }
-        return most;
+    /** Returns the maximum of a value over all replicas; 0 if there are none. */
+    public long most(ToLongFunction<Copy> value) {
+        return now.copies().stream().mapToLong(value).reduce(0, Math::max);
     }
 
-    /** Returns whether a server is a member. */
     public boolean on(ServerName server) {
         return members.stream().anyMatch(m -> m.is(server));
     }
 
-    /** The copy of a server. */
     public Optional<Copy> copy(@Nullable ServerName server) {
         return now.copies().stream().filter(c -> c.server().equals(server)).findFirst();
     }
 
     /**
-     * The values that change by themselves.
+     * The state of a stream that changes by itself.
      *
-     * @param listed whether the meta leader lists it; null if that could not be asked, since it requires a login to the
-     *     account
-     * @param leader the server that claims to be the leader
-     * @param copies the copies of the servers that answered
-     * @param refused the reason that servers give for not serving the stream although they have it; null if they serve it
-     * @param origins the streams that it copies from, as a mirror or by its sources, as its leader sees them
-     * @param changing what the change of its members waits for, as its leader says; null if none is under way (from 2.15 on)
+     * @param listed whether the meta leader lists the stream; null if unknown, as without credentials for the account
+     * @param leader the server that claims to be the leader; null if none does, or more than one
+     * @param copies the replicas on the servers that responded
+     * @param refused why servers do not serve the stream although they have it; null if they serve it
+     * @param origins the streams that it mirrors or sources, as its leader sees them
+     * @param changing what a membership change is waiting for (from 2.15 on); null if none is in progress
      */
     public record Now(
             @JsonProperty("listed") @Nullable Boolean listed,
@@ -160,16 +134,19 @@ public record StreamState(
             @JsonProperty("origins") @Key(optional = true) List<Origin> origins,
             @JsonProperty("changing") @Nullable String changing) {
         public Now {
-            copies = InOrder.of(copies, COPIES);
-            origins = InOrder.of(origins, ORIGINS);
+            copies = copies.stream()
+                    .sorted(Comparator.comparing(replica -> replica.server().text()))
+                    .toList();
+            origins =
+                    origins.stream().sorted(Comparator.comparing(Origin::name)).toList();
         }
 
-        /** A stream that is listed and served, and copies from no other. */
+        /** Creates the state of a stream that is listed and served, and has no origins. */
         public Now(@Nullable ServerName leader, List<Copy> copies) {
             this(true, leader, copies, null, List.of());
         }
 
-        /** A stream whose members do not change. */
+        /** Creates the state of a stream without a membership change in progress. */
         public Now(
                 @Nullable Boolean listed,
                 @Nullable ServerName leader,
@@ -181,34 +158,34 @@ public record StreamState(
     }
 
     /**
-     * A stream that another copies from.
+     * A stream that another stream mirrors or sources.
      *
-     * @param lag number of its messages that were not copied when it was last heard of
-     * @param heard time since it was last heard of; null if the present leader never heard of it
-     * @param error the error that it answered, or null
+     * @param lag the number of its messages that were not copied at the last contact
+     * @param heard the time since the last contact; null if the present leader never had any
+     * @param error the error of the last attempt to copy, or null
      */
     public record Origin(
             @JsonProperty("name") String name,
             @JsonProperty("lag") long lag,
             @JsonProperty("heard_ns") @Nullable Duration heard,
             @JsonProperty("error") @Nullable String error) {
-        /** A leader hears of an origin every few seconds, and asks again by itself after 10 s of silence. */
+        /** A leader hears from an origin every few seconds, and reconnects by itself after 10 s without contact. */
         private static final Duration SILENCE = Duration.ofSeconds(15);
 
         /** A smaller lag is normal while messages arrive. */
         public static final long LAG = 1000;
 
-        /** Returns whether the stream gets nothing from it. */
+        /** Returns whether the stream has lost contact with this origin. */
         public boolean silent() {
             return heard == null || heard.compareTo(SILENCE) > 0;
         }
 
-        /** Returns whether so many messages are not copied yet that they would be missed if it were lost. */
+        /** Returns whether the lag is larger than ordinary load explains. */
         public boolean behind() {
             return lag >= LAG;
         }
 
-        /** Its state as a sentence about the stream that copies from it. */
+        /** Describes the problem, from the point of view of the stream that copies from this origin. */
         public String sentence() {
             String answer = error == null ? "" : " Its answer was: " + Messages.of(error) + ".";
             if (!silent()) {
@@ -220,7 +197,7 @@ public record StreamState(
         }
     }
 
-    /** The copy of one server, as that server reports it. */
+    /** One server's replica of a stream, as that server reports it. */
     public record Copy(
             @JsonProperty("server") ServerName server,
             @JsonProperty("messages") long messages,

@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  * The servers of a lost site can give each other neither, even if they are a majority and someone starts them.
  */
 public final class BootCheck {
-    /** The outcomes. */
     public enum Outcome {
         /** The server is still a member. */
         START,
@@ -70,7 +69,6 @@ public final class BootCheck {
                 || standbys.isArbiter(candidate.name(), candidate.tags());
     }
 
-    /** Decides for one server. */
     public static Decision decide(Survey survey, Candidate candidate) {
         return new BootCheck(survey, candidate).decide();
     }

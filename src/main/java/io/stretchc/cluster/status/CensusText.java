@@ -8,7 +8,7 @@ import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a census shows, one sentence each. */
+/** Describes the anomalies of a {@link Census}, one sentence each. */
 public final class CensusText {
     static final String DOUBLES = "More than one process answers under the name: ";
     static final String CUT_OFF = "These servers accept connections but are not reachable through the cluster: ";
@@ -18,7 +18,7 @@ public final class CensusText {
 
     private CensusText() {}
 
-    /** Says that servers run but did not tell everything, and why that may be. */
+    /** Describes servers that were only partially observed, with the usual cause. */
     public static String unheard(List<ServerName> servers) {
         return Messages.all(servers) + (servers.size() == 1 ? " runs, but has" : " run, but have")
                 + " not told everything: most often, the link from here is slow or busy.";
@@ -29,7 +29,7 @@ public final class CensusText {
                 + ServerFact.SUPPORTED.since() + ".";
     }
 
-    /** The sentences, most urgent first. */
+    /** Returns the sentences, the most urgent first. */
     public static List<String> of(Census census) {
         var all = new ArrayList<String>();
         if (census.twoClusters()) {

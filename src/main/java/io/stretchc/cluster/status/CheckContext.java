@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a cluster is judged by.
+ * The input of the health checks.
  *
- * @param now the cluster as last observed
- * @param earlier an observation shortly before: replicas that differ in both, and did not change in between, really differ
- * @param since a snapshot from before the change that is being verified
+ * @param now the snapshot to check
+ * @param earlier a snapshot taken moments before, which shows whether a stream is idle; null if there is none
+ * @param since the baseline: a snapshot from before the change that is being verified; null if there is none
  */
 public record CheckContext(
         ResolvedTopology topology,
@@ -32,7 +32,7 @@ public record CheckContext(
         Configurations configurations,
         MembershipView who,
         Declared declared) {
-    /** Collects the evidence. */
+    /** Derives the census, the membership and the declared streams. */
     public CheckContext(
             ResolvedTopology topology,
             ClusterSnapshot seen,
@@ -54,37 +54,36 @@ public record CheckContext(
         return topology.backbone();
     }
 
-    /** The state of a stream in the snapshot from before the change. */
+    /** Finds a stream in the baseline snapshot. */
     Optional<StreamState> before(StreamState stream) {
         return Optional.ofNullable(since).flatMap(s -> s.stream(stream.account(), stream.name()));
     }
 
-    /**
-     * Returns whether a stream neither received nor dropped a message between two observations, so that its copies can
-     * be compared.
-     */
+    /** Returns whether a stream's replicas are unchanged since an earlier snapshot, and so can be compared. */
     boolean quiet(StreamState stream) {
         return Stream.of(Optional.ofNullable(earlier), Optional.ofNullable(since))
                 .flatMap(s -> s.flatMap(o -> o.stream(stream.account(), stream.name())).stream())
                 .anyMatch(other -> other.now().copies().equals(stream.now().copies()));
     }
 
-    /** Returns whether a server that runs did not tell everything. */
+    /** Returns whether any running server was only partially observed. */
     boolean partial() {
         return !who.unheard().isEmpty();
     }
 
-    /** The beginning of a sentence about what is not certain therefore. */
+    /** Returns the beginning of a sentence about what is uncertain because of partially observed servers. */
     String notTold() {
         return "Not certain, since " + Messages.all(who.unheard()) + " did not tell everything: ";
     }
 
-    /** The site in which the leader of a group is at home that this server leads. */
+    /**
+     * Returns the site that a reachable server belongs to. For a stand-in, that is the site of the server it replaces.
+     */
     Optional<SiteName> site(ServerName server) {
         return who.server(server).flatMap(who::model).map(ServerModel::home);
     }
 
-    /** The names of members; those that nobody knows are left out. */
+    /** Returns the sorted names of members, without those whose name is unknown. */
     List<ServerName> names(List<Member> members) {
         return members.stream().flatMap(m -> who.name(m).stream()).sorted().toList();
     }

@@ -2,18 +2,18 @@ package io.stretchc.cluster.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** The state of a cluster. If several apply, the last one here counts. */
+/** The overall state of a cluster. If several apply, the one that is declared last wins. */
 public enum ClusterState {
-    /** Every server answers, the meta group is complete, and every stream has its replicas. */
+    /** Every server is reachable, the meta group is complete, and every stream has its replicas. */
     @JsonProperty("healthy")
     HEALTHY("healthy"),
-    /** Nothing wrong was seen, but some servers that run did not tell everything. */
+    /** Nothing wrong was observed, but some running servers were only partially observed. */
     @JsonProperty("unclear")
     UNCLEAR("not fully seen"),
-    /** Something is lost or not as declared, but the cluster can still decide and store. */
+    /** Something is down or differs from the topology, but the meta group has a quorum. */
     @JsonProperty("degraded")
     DEGRADED("degraded"),
-    /** The cluster is being restored: reserves are members, or replicas are catching up. */
+    /** The cluster is recovering: standby servers are running, or replicas are catching up. */
     @JsonProperty("restoring")
     RESTORING("restoring"),
     /**
@@ -21,7 +21,7 @@ public enum ClusterState {
      */
     @JsonProperty("rescued")
     RESCUED("rescued"),
-    /** Fewer members of the meta group answer than a decision needs: nothing can be created, moved or removed. */
+    /** The meta group has lost its quorum: no stream can be created, moved or removed. */
     @JsonProperty("no_meta_quorum")
     NO_META_QUORUM("no meta quorum"),
     /** Split-brain: partitions have diverged, or more than one server claims to be the leader of the meta group. */

@@ -5,16 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of a live cluster compared with its topology.
+ * The result of {@code stretchc status}: a live cluster compared with its topology.
  *
  * @param headline one sentence with the numbers, which starts with the name of the state
- * @param servers the servers of the topology, then others that answer, each sorted by name
- * @param streams number of streams that were seen
- * @param undeclaredStreams number of streams that the topology does not declare
- * @param troubles problems of streams, the worst first
- * @param faults problems of servers and of the meta group, the worst first
- * @param warnings sentences about anything unusual
- * @param next the next steps, in the order in which to consider them
+ * @param servers the declared servers, then others that responded, each sorted by name
+ * @param streams the number of observed streams
+ * @param undeclaredStreams how many of them the topology does not declare
+ * @param troubles the problems of streams, the most severe first
+ * @param faults the problems of servers and of the meta group, the most severe first
+ * @param warnings sentences about observation gaps, and about problems that the tables do not show
+ * @param next the remedies, in the order in which to consider them
  * @param splitBrain null unless partitions have diverged; everything else then describes one side
  */
 public record ClusterStatus(

@@ -13,22 +13,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known about the compiled configurations and about those that servers run.
+ * What is known about the compiled configurations and those that the servers run.
  *
- * @param digests digests of the compiled configurations, by their file below the cluster's directory; digests that
- * could not be computed are missing
- * @param differences the settings in which each server differs from its compiled configuration; servers that were not compared
- * are missing
- * @param whole whether all settings were compared; false if only those that servers report were
+ * @param digests the digests of the compiled configurations, by path below the cluster's directory; without those that
+ *     could not be computed
+ * @param differences for each server that was compared, the settings that differ from its compiled configuration
+ * @param whole whether all settings were compared, or only those that servers report
  */
 public record Configurations(
         SortedMap<String, String> digests, Map<ServerName, List<String>> differences, boolean whole) {
-    /** Nothing is known. */
-    public static final Configurations UNKNOWN = new Configurations(new TreeMap<>(), Map.of(), false);
+    public static final Configurations UNKNOWN = new Configurations(new TreeMap<>(), Map.of(), /* whole= */ false);
+    private static final int SHORT_DIGEST_LENGTH = "sha256:".length() + 12;
 
     /**
-     * The digest of the compiled configuration, or null. A site that came back under new names runs the configurations
-     * of its replacements.
+     * Returns the digest of a server's compiled configuration, or null. A site that was rebuilt under new names runs
+     * the configurations of its replacements.
      */
     @Nullable
     String digest(ServerModel server) {
@@ -36,7 +35,9 @@ public record Configurations(
         return own == null ? digests.get(Role.REPLACEMENT.directory() + "/" + server.name() + ".conf") : own;
     }
 
-    /** Says in what the configuration that a server runs differs from its compiled one; empty if in nothing that is known. */
+    /**
+     * Describes how a server's running configuration differs from the compiled one; empty if no difference is known.
+     */
     public Optional<String> unlike(ServerModel model, ServerState server) {
         String runs = server.now().configDigest();
         String compiled = digest(model);
@@ -51,18 +52,15 @@ public record Configurations(
         if (runs == null || compiled == null || (whole && names != null)) {
             return Optional.empty();
         }
+        String hint = names == null
+                ? ""
+                : " The settings that the server reports are the same; `verify --config FILE` names the settings that differ.";
         return Optional.of(Messages.text(
                 "The server runs the configuration %s, but the compiled one is %s (`%s`).%s",
-                shortened(runs),
-                shortened(compiled),
-                model.file(),
-                names == null
-                        ? ""
-                        : " The settings that the server reports are the same; `verify --config FILE` names the settings"
-                                + " that differ."));
+                shortened(runs), shortened(compiled), model.file(), hint));
     }
 
     private static String shortened(String digest) {
-        return Messages.plain(digest.length() > 19 ? digest.substring(0, 19) : digest);
+        return Messages.plain(digest.substring(0, Math.min(digest.length(), SHORT_DIGEST_LENGTH)));
     }
 }

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks durable consumers, and those of which no server that answers has a copy. Others come and go with their clients.
- * What is wrong with the replicas of a stream is not said again for its consumers.
+ * Checks durable consumers, and those without a reachable replica, which may be durable. Problems of a stream's
+ * replicas are not repeated for its consumers.
  */
 final class ConsumerChecks {
     /** A replica of a busy consumer is always some entries behind. */
@@ -27,6 +27,7 @@ final class ConsumerChecks {
 
     private ConsumerChecks() {}
 
+    /** Checks that each consumer has a quorum, a leader, its replicas and a plausible position. */
     static void intact(CheckContext e, StreamState stream, Findings f) {
         boolean led = stream.now().leader() != null;
         List<ConsumerState> all =
@@ -35,27 +36,34 @@ final class ConsumerChecks {
                 .filter(c -> c.now() == null && c.away(e.who()::alive))
                 .toList();
         if (!away.isEmpty()) {
-            List<Member> silent = away.stream()
-                    .flatMap(c -> (c.unseen() ? stream.members() : c.members()).stream())
-                    .filter(m -> !e.who().alive(m))
-                    .distinct()
-                    .toList();
-            List<String> names = away.stream().map(ConsumerState::name).toList();
-            String which = away.size() == 1 ? "The consumer" : "The consumers";
-            String others = silent.isEmpty() ? "" : text("; others can be on %s", silent);
-            String text = text("""
-                    %s %s [delivers|deliver] nothing, and [keeps its|keep their] position: too few copies
-                    answer%s.""", which, names, others);
-            if (led) {
-                f.stream(IV210, CONSUMER_AWAY, stream, silent, "%s", text);
-            } else {
-                f.follows(IV210, stream, "%s", text);
-            }
+            reportWithoutQuorum(e, stream, away, f);
         }
-        all.stream().filter(c -> led && !away.contains(c)).forEach(c -> whole(e, stream, c, f));
+        if (led) {
+            all.stream().filter(c -> !away.contains(c)).forEach(c -> checkConsumer(e, stream, c, f));
+        }
     }
 
-    private static void whole(CheckContext e, StreamState stream, ConsumerState consumer, Findings f) {
+    private static void reportWithoutQuorum(
+            CheckContext e, StreamState stream, List<ConsumerState> consumers, Findings f) {
+        List<Member> unreachable = consumers.stream()
+                .flatMap(c -> (c.unseen() ? stream.members() : c.members()).stream())
+                .filter(m -> !e.who().alive(m))
+                .distinct()
+                .toList();
+        List<String> names = consumers.stream().map(ConsumerState::name).toList();
+        String subject = consumers.size() == 1 ? "The consumer" : "The consumers";
+        String elsewhere = unreachable.isEmpty() ? "" : text("; others can be on %s", unreachable);
+        String message = text(
+                "%s %s [delivers|deliver] nothing, and [keeps its|keep their] position: too few copies answer%s.",
+                subject, names, elsewhere);
+        if (stream.now().leader() != null) {
+            f.stream(IV210, CONSUMER_AWAY, stream, unreachable, "%s", message);
+        } else {
+            f.follows(IV210, stream, "%s", message);
+        }
+    }
+
+    private static void checkConsumer(CheckContext e, StreamState stream, ConsumerState consumer, Findings f) {
         String name = Messages.of(consumer.name());
         List<Member> members = consumer.members();
         ConsumerState.Now now = consumer.now();
@@ -86,6 +94,12 @@ final class ConsumerChecks {
                     %s is more than %s entries behind on %s.""", name, LAG, behind);
         }
         overtaken(stream, consumer, now, f);
+        checkPosition(e, stream, consumer, now, f);
+    }
+
+    private static void checkPosition(
+            CheckContext e, StreamState stream, ConsumerState consumer, ConsumerState.Now now, Findings f) {
+        String name = Messages.of(consumer.name());
         long last = stream.most(StreamState.Copy::lastSequence);
         long read = Math.max(now.ackFloor(), now.delivered());
         if (now.ackFloor() > now.delivered()) {
@@ -103,8 +117,9 @@ final class ConsumerChecks {
     }
 
     /**
-     * Limits of a stream remove messages that a consumer has not read yet. One with a filter may have wanted none of them. What
-     * its own server has is compared: other servers were asked later.
+     * Checks whether the stream's limits removed messages before the consumer read them. Filtered consumers may not
+     * have wanted them, and are skipped. The comparison uses the replica on the consumer's leader, because other
+     * servers were queried at other moments.
      */
     private static void overtaken(StreamState stream, ConsumerState consumer, ConsumerState.Now now, Findings f) {
         long first =
@@ -113,31 +128,43 @@ final class ConsumerChecks {
         if (consumer.durable()
                 && now.deliveredConsumer() > 0
                 && next < first
-                && stream.config().retention().equals("limits")
-                && !consumer.json().contains("\"filter_subject")) {
+                && stream.config().hasLimitsRetention()
+                && !consumer.parsedConfig().isFiltered()) {
             f.stream(IV406, CONSUMER_OVERTAKEN, stream, List.of(), """
                     The limits of the stream removed messages %s to %s before `%s` had read them. If they matter, raise
                     the limits, and look why it does not read.""", next, first - 1, consumer.name());
         }
     }
 
-    /** A consumer whose ack floor goes back delivers acknowledged messages again. */
-    static void since(StreamState before, StreamState now, Findings f) {
-        for (ConsumerState was : before.consumers()) {
-            Optional<ConsumerState> is = now.consumers().stream()
-                    .filter(c -> c.name().equals(was.name()))
+    /** Checks that durable consumers still exist and that no ack floor has regressed, which would cause redeliveries. */
+    static void since(StreamState baseline, StreamState stream, Findings f) {
+        for (ConsumerState before : baseline.consumers()) {
+            if (!before.durable()) {
+                continue;
+            }
+            Optional<ConsumerState> current = stream.consumers().stream()
+                    .filter(c -> c.name().equals(before.name()))
                     .findFirst();
-            ConsumerState.Now then = was.now();
-            ConsumerState.Now floor = is.map(ConsumerState::now).orElse(null);
-            if (was.durable() && is.isEmpty()) {
-                f.consumer(IV301, before, was, "`%s` existed before and no longer exists.", was.name());
-            } else if (was.durable() && then != null && floor == null) {
-                f.unknown(IV303, CheckContext.subject(before, was), """
-                        `%s` has no leader to report its ack floor, which was %s.""", was.name(), then.ackFloor());
-            } else if (was.durable() && then != null && floor != null && floor.ackFloor() < then.ackFloor()) {
-                f.consumer(IV303, before, was, """
-                        The ack floor of `%s` is %s, but was %s
-                        before.""", was.name(), floor.ackFloor(), then.ackFloor());
+            ConsumerState.Now oldPosition = before.now();
+            ConsumerState.Now position = current.map(ConsumerState::now).orElse(null);
+            if (current.isEmpty()) {
+                f.consumer(IV301, baseline, before, "`%s` existed before and no longer exists.", before.name());
+            } else if (oldPosition != null && position == null) {
+                f.unknown(
+                        IV303,
+                        CheckContext.subject(baseline, before),
+                        "`%s` has no leader to report its ack floor, which was %s.",
+                        before.name(),
+                        oldPosition.ackFloor());
+            } else if (oldPosition != null && position != null && position.ackFloor() < oldPosition.ackFloor()) {
+                f.consumer(
+                        IV303,
+                        baseline,
+                        before,
+                        "The ack floor of `%s` is %s, but was %s before.",
+                        before.name(),
+                        position.ackFloor(),
+                        oldPosition.ackFloor());
             }
         }
     }

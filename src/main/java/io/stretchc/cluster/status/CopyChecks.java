@@ -23,13 +23,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Whether the copies of a stream have the same messages, those of its origins, and those that it had before. */
+/** Checks the messages of a stream: against its other replicas, its origins, and the baseline snapshot. */
 final class CopyChecks {
     private CopyChecks() {}
 
     /**
-     * Compares the copies of a stream. Servers are asked one after the other, so the copies of a stream that receives
-     * messages can differ at any time. Copies are only called different if none of them changed between two observations.
+     * Checks that the replicas hold the same messages. Servers are queried at different moments, so the replicas of a
+     * busy stream always differ. A difference is a violation only if the stream was idle between two snapshots.
      */
     static void alike(CheckContext e, StreamState stream, Findings f) {
         Optional<Copy> ahead = stream.ahead();
@@ -47,8 +47,7 @@ final class CopyChecks {
         List<Copy> copies = stream.now().copies().stream()
                 .filter(c -> current.stream().anyMatch(m -> m.is(c.server())))
                 .toList();
-        if (stream.now().leader() == null
-                || copies.stream().map(CopyChecks::held).distinct().count() < 2) {
+        if (stream.now().leader() == null || copies.stream().allMatch(c -> hasSameMessages(c, copies.get(0)))) {
             return;
         }
         String what = copies.stream()
@@ -64,11 +63,17 @@ final class CopyChecks {
         }
     }
 
+    private static boolean hasSameMessages(Copy first, Copy second) {
+        return first.messages() == second.messages()
+                && first.lastSequence() == second.lastSequence()
+                && (first.messages() == 0 || first.firstSequence() == second.firstSequence());
+    }
+
     private static String upTo(Copy copy) {
         return Messages.count(copy.messages(), "message") + " up to sequence " + copy.lastSequence();
     }
 
-    /** Copies with the same text are equal. An empty stream has no first message: 2.9.25 reports 0 or 1 for it. */
+    /** Describes a replica's messages. Omits the first sequence of an empty one, for which 2.9.25 reports 0 or 1. */
     private static String held(Copy copy) {
         return copy.messages() == 0
                 ? "no message, last sequence " + copy.lastSequence()
@@ -77,8 +82,8 @@ final class CopyChecks {
     }
 
     /**
-     * Finds streams that copy nothing, although their origin has a leader. Only another leader makes them ask it again, and one
-     * that has a single replica gets another leader only with more replicas.
+     * Checks that a stream receives the messages of its origins. If it has stalled although the origin has a leader,
+     * only a leader change makes it reconnect, and a stream with one replica must be scaled up for that.
      */
     static void origins(CheckContext e, StreamState stream, Findings f) {
         boolean single = stream.members().size() == 1;
@@ -99,14 +104,16 @@ final class CopyChecks {
     }
 
     /**
-     * Finds mirrors that end after their origin: it was restored from an older copy, or created anew, and nothing is copied until it
-     * has passed the mirror. While messages arrive, a mirror that is asked later seems to be some ahead.
+     * Checks that a mirror does not end after its origin. That happens when the origin was restored or recreated, and
+     * nothing is copied until it has passed the mirror. Under load, a mirror that is queried later seems slightly
+     * ahead.
      */
     static void beyond(CheckContext e, StreamState stream, Findings f) {
         StreamState origin = stream.config()
+                .parsed()
                 .mirror()
-                .filter(n -> !stream.config().json().contains("\"external\""))
-                .flatMap(n -> e.now().stream(stream.account(), n))
+                .filter(mirror -> !mirror.isExternal())
+                .flatMap(mirror -> e.now().stream(stream.account(), mirror.name()))
                 .orElse(null);
         if (origin == null || origin.now().leader() == null) {
             return;
@@ -125,7 +132,9 @@ final class CopyChecks {
         return stream.copy(stream.now().leader()).map(Copy::lastSequence).orElse(0L);
     }
 
-    /** Compares with an earlier snapshot. The fullest copy may be among those that were not told. */
+    /**
+     * Checks that no stream of the baseline has lost messages. A partially observed server may have the missing ones.
+     */
     static void since(CheckContext e, Findings f) {
         for (StreamState before : Objects.requireNonNull(e.since()).streams()) {
             StreamState now = e.now().stream(before.account(), before.name()).orElse(null);

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /** The streams that a topology declares, with their placements. */
 public final class Declared {
-    /** By account and name, in this order. */
+    /** Keyed and ordered by account and name. */
     private final Map<List<String>, StreamSpec> streams = new LinkedHashMap<>();
 
     private final Topology topology;
@@ -35,39 +35,38 @@ public final class Declared {
                 .forEach(s -> streams.put(List.of(s.account().text(), s.name().text()), s));
     }
 
-    /** All declared streams, by account and name. */
     public List<StreamSpec> all() {
         return List.copyOf(streams.values());
     }
 
-    /** The declaration of an existing stream. */
+    /** Finds the declaration of an observed stream. */
     public Optional<StreamSpec> of(StreamState stream) {
         return Optional.ofNullable(streams.get(List.of(stream.account(), stream.name())));
     }
 
-    /** The tags that the servers of a declared stream must have, in the form that is compared. */
+    /** Returns the normalised tags of a stream's declared placement. */
     public List<String> tags(StreamSpec stream) {
         return Tag.folded(topology.tags(stream));
     }
 
-    /** The name of the stream that a declared one mirrors; empty if it is an ordinary stream. */
+    /** Returns the name of the stream that a declared one mirrors. */
     public static Optional<String> mirror(StreamSpec stream) {
         return Optional.ofNullable(stream.config().mirror()).map(StreamSpec.Origin::name);
     }
 
-    /** The site in which its leader belongs while everything is healthy. */
+    /** Returns the preferred site of a stream's leader. */
     public Optional<SiteName> home(StreamSpec stream) {
         return topology.placement(stream.placement()).map(Placement::preferredSite);
     }
 
-    /** The fallback of its placement with these tags, if there is one. */
+    /** Finds the fallback placement of a stream that has the given tags. */
     Optional<Placement> fallback(StreamSpec stream, List<String> tags) {
         return topology.fallbacks(stream.placement()).stream()
                 .filter(p -> Tag.same(p.tags(), tags))
                 .findFirst();
     }
 
-    /** The tags of the first declared placement that spreads so many replicas over sites: it has enough servers, but not in one site. */
+    /** Returns the tags of the first placement that has enough servers for the replicas, but not within one site. */
     public Optional<List<String>> spreading(int replicas) {
         return topology.placements().stream()
                 .filter(p -> spreads(p, replicas))
@@ -83,7 +82,7 @@ public final class Declared {
                 && sites.values().stream().mapToLong(n -> n).sum() >= replicas;
     }
 
-    /** The options of {@code nats stream edit} that place a stream at these tags. */
+    /** Returns the options of {@code nats stream edit} that set the given placement tags. */
     public static String options(List<String> tags) {
         return tags.stream().map(t -> "--tag=" + ShownWord.of(t)).collect(Collectors.joining(" "));
     }

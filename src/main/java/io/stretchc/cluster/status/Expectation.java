@@ -19,29 +19,28 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * The state that a cluster is meant to be in after a change, and the invariants that hold in it. Only those that a plan
- * can bring about are among them.
- */
+/** The state in which a plan leaves a cluster, as the set of invariants that must then hold. */
 @SuppressWarnings("ImmutableEnumChecker") // the sets are never changed
 public enum Expectation {
-    /** Every server runs, and streams and leaders are at home. */
+    /** Every server runs, and streams and leaders are where the topology prefers them. */
     HOME(Invariant::planned),
-    /** Every server runs another release. Streams and tags are as they were: elsewhere, if a site is evacuated. */
+    /** Every server runs the new version. Streams and tags are unchanged, so a drained site stays drained. */
     UPGRADED(EnumSet.of(IV101, IV103, IV104, IV105, IV202, IV203, IV204, IV206, IV209, IV210, IV212)::contains),
-    /** A part of a change is done: all groups are whole, and servers and streams may still be as they were before. */
+    /**
+     * One stage of a change is done: all groups are fully replicated, but servers and streams may still be as before.
+     */
     CHANGING(EnumSet.of(IV101, IV103, IV104, IV202, IV203, IV204, IV209, IV210, IV212)::contains),
-    /** Every server runs, and streams are at home; leaders may be elsewhere. */
+    /** Every server runs, and streams have their declared placement; leaders may be anywhere. */
     LEADERS_ANYWHERE(i -> i.planned() && i != IV208),
-    /** Every server runs, and leaders are at home; streams may be where they were moved to before. */
+    /** Every server runs, and leaders are in their preferred sites; streams may still be where a plan moved them. */
     STREAMS_ANYWHERE(i -> i.planned() && i != IV205 && i != IV207),
-    /** A site is gone for good, and its members are removed. */
+    /** A site is permanently lost, and its peers are removed. */
     SITE_REMOVED(EnumSet.of(IV101, IV103, IV104, IV105, IV202, IV203, IV204, IV206, IV209, IV210)::contains),
-    /** A site is gone for good, and stand-ins are members under its names until it is rebuilt. */
+    /** A site is permanently lost, and stand-ins are members under its names until it is rebuilt. */
     SITE_STOOD_IN_FOR(EnumSet.of(IV101, IV103, IV104, IV202, IV203, IV204, IV206, IV209, IV210)::contains),
-    /** A site is away for a while: its members still count, and its replicas are missing. */
+    /** A site is temporarily down: its servers are still members, and its replicas are missing. */
     SITE_AWAY(EnumSet.of(IV101, IV206)::contains),
-    /** Servers are silent, and streams have their replicas elsewhere: tags are lent and placements are changed. */
+    /** Servers are unreachable, and streams are re-replicated elsewhere, with temporary tags or fallback placements. */
     FALLEN_BACK(EnumSet.of(IV101, IV104, IV105, IV202, IV204, IV206, IV209, IV210)::contains);
 
     private final Predicate<Invariant> holds;
@@ -50,7 +49,7 @@ public enum Expectation {
         this.holds = holds;
     }
 
-    /** The expected invariants that are broken, as sentences. */
+    /** Describes each violation of the expected invariants in a sentence. */
     public List<String> broken(CheckContext evidence) {
         return Invariants.judge(evidence).stream()
                 .filter(f -> f.verdict() == Verdict.BROKEN && holds.test(f.invariant()))

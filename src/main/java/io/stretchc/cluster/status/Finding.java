@@ -3,10 +3,9 @@ package io.stretchc.cluster.status;
 import java.util.Comparator;
 
 /**
- * A verdict with its evidence.
+ * The verdict on one invariant for one subject, as {@code verify} prints it.
  *
- * @param subject the subject of the verdict, such as {@code stream acc1/foo}; for an invariant that holds, the whole
- * cluster
+ * @param subject such as {@code stream acc1/foo}; {@code cluster} for an invariant that holds
  * @param evidence a sentence with names and numbers
  */
 public record Finding(Invariant invariant, String subject, Verdict verdict, String evidence)

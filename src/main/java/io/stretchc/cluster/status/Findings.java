@@ -14,8 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects what the checks find: each problem once, as {@code status} and as {@code verify} show it. Texts have places for values,
- * as for {@link Messages#text}.
+ * Collects what the checks report. Most methods record a defect twice: as a {@link Problem} for {@code status}, and as
+ * a {@link Finding} for {@code verify}. A null invariant makes it a warning, which has no finding. Messages are format
+ * strings of {@link Messages#text}.
  */
 record Findings(CheckContext evidence, List<Finding> findings, List<Problem> troubles) {
     static final String META = "meta group";
@@ -25,7 +26,7 @@ record Findings(CheckContext evidence, List<Finding> findings, List<Problem> tro
         this(evidence, new ArrayList<>(), new ArrayList<>());
     }
 
-    /** Members have the names by which people know them. */
+    /** Formats like {@link Messages#text}, and writes a list of {@link Member}s as their sorted names. */
     @FormatMethod
     static String text(@FormatString String text, @Nullable Object... values) {
         return Messages.text(text, Arrays.stream(values).map(Findings::labelled).toArray());
@@ -37,7 +38,7 @@ record Findings(CheckContext evidence, List<Finding> findings, List<Problem> tro
                 : value;
     }
 
-    /** A problem of servers or of the meta group. While servers did not tell everything, nobody knows what the meta group lacks. */
+    /** Reports a problem of servers or of an account. */
     @FormatMethod
     void cluster(
             @Nullable Invariant invariant,
@@ -47,20 +48,29 @@ record Findings(CheckContext evidence, List<Finding> findings, List<Problem> tro
             @FormatString String text,
             @Nullable Object... values) {
         String sentence = text(text, values);
-        if (invariant != null
-                && subject.equals(META)
-                && evidence.now().meta().now().leader() == null
-                && evidence.partial()) {
-            unknown(invariant, subject, "%s%s", evidence.notTold(), sentence);
-            return;
-        }
+
         troubles.add(new Problem("", "", reason, sentence, List.copyOf(servers)));
         if (invariant != null) {
             findings.add(new Finding(invariant, subject, Verdict.BROKEN, sentence));
         }
     }
 
-    /** The same problem of several servers, if there are any: their names end the text. */
+    /** Reports a problem of the meta group, or an unknown verdict if a partially observed server may be its leader. */
+    @FormatMethod
+    void addMetaGroupProblem(
+            Invariant invariant,
+            ProblemKind reason,
+            Collection<ServerName> servers,
+            @FormatString String text,
+            @Nullable Object... values) {
+        if (evidence.now().meta().now().leader() == null && evidence.partial()) {
+            unknown(invariant, META, "%s%s", evidence.notTold(), text(text, values));
+        } else {
+            cluster(invariant, reason, META, servers, text, values);
+        }
+    }
+
+    /** Reports a problem that the given servers share, unless there are none. Their names are appended to the text. */
     void servers(@Nullable Invariant invariant, ProblemKind reason, Collection<ServerName> servers, String text) {
         if (!servers.isEmpty()) {
             cluster(invariant, reason, SERVERS, servers, "%s %s.", Messages.joined(text), servers);
@@ -68,9 +78,9 @@ record Findings(CheckContext evidence, List<Finding> findings, List<Problem> tro
     }
 
     /**
-     * A problem of a stream.
+     * Reports a problem of a stream.
      *
-     * @param invariant null for what breaks none
+     * @param members the members that are affected
      */
     @FormatMethod
     void stream(
@@ -98,7 +108,7 @@ record Findings(CheckContext evidence, List<Finding> findings, List<Problem> tro
         }
     }
 
-    /** A problem of a consumer, which is one of its stream. */
+    /** Reports a problem of a consumer. {@code status} lists it under the stream. */
     @FormatMethod
     void consumer(
             Invariant invariant,
@@ -112,13 +122,13 @@ record Findings(CheckContext evidence, List<Finding> findings, List<Problem> tro
         findings.add(new Finding(invariant, CheckContext.subject(stream, consumer), Verdict.BROKEN, sentence));
     }
 
-    /** What follows from another problem of the stream: {@code status} does not say it again. */
+    /** Reports a violation that follows from another problem of the stream, and that {@code status} therefore omits. */
     @FormatMethod
     void follows(Invariant invariant, StreamState stream, @FormatString String text, @Nullable Object... values) {
         findings.add(new Finding(invariant, CheckContext.subject(stream), Verdict.BROKEN, text(text, values)));
     }
 
-    /** What was seen does not suffice for a verdict. */
+    /** Reports that the observation does not suffice for a verdict. */
     @FormatMethod
     void unknown(Invariant invariant, String subject, @FormatString String text, @Nullable Object... values) {
         findings.add(new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values)));

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** Determines the state of a cluster, and explains it in one sentence. */
 record Headline(Situation at) {
-    /** The largest number of silent servers that the headline names; the table of sites shows all. */
+    /** The headline names at most this many unreachable servers; the table of sites shows all. */
     private static final int NAMED = 2;
 
     ClusterState state() {
@@ -61,8 +61,8 @@ record Headline(Situation at) {
             case NO_META_QUORUM -> noQuorum();
             case SPLIT -> text("%s servers claim to be the leader of the meta group, %s", claims.size(), claims);
         };
-        return (state == ClusterState.RESTORING && at.has(ProblemKind.EVACUATED) ? "in maintenance" : state.title())
-                + ": " + reason;
+        boolean isInMaintenance = state == ClusterState.RESTORING && at.has(ProblemKind.EVACUATED);
+        return (isInMaintenance ? "in maintenance" : state.title()) + ": " + reason;
     }
 
     private String unclear() {
@@ -73,11 +73,13 @@ record Headline(Situation at) {
                 seen""", at.who().unheard(), unseen);
     }
 
-    /** Also says how many servers run each release, where there is more than one, as during an upgrade. */
+    /** Also counts the servers of each version if there are several, as during an upgrade. */
     private String healthy() {
-        String streams = at.streams() == 0
-                ? "there are no streams"
-                : at.streams() == 1 ? "the only stream is intact" : "all " + at.streams() + " streams are intact";
+        String streams = switch (at.streams()) {
+            case 0 -> "there are no streams";
+            case 1 -> "the only stream is intact";
+            default -> "all " + at.streams() + " streams are intact";
+        };
         SortedMap<ServerVersion, Long> releases = at.who().answering().stream()
                 .collect(Collectors.groupingBy(ServerState::version, TreeMap::new, Collectors.counting()));
         String all = releases.entrySet().stream()
@@ -125,7 +127,7 @@ record Headline(Situation at) {
         }
         int size = at.meta().size();
         int dead = size - at.meta().live() - at.with(ProblemKind.JETSTREAM_OFF).size();
-        if (dead > at.who().silent().size()) { // arbiters and other reserves, which are not in the number of servers
+        if (dead > at.who().silent().size()) { // standby servers, which the count of servers omits
             List<ServerName> away = at.evidence().now().meta().members().stream()
                     .filter(m -> !at.who().alive(m))
                     .flatMap(m -> at.who().name(m).stream())
@@ -147,7 +149,7 @@ record Headline(Situation at) {
         return String.join(", ", parts);
     }
 
-    /** What people ask first after a loss: whether clients can work again. */
+    /** Says whether clients can work again, which is the first question after an outage. */
     private String clients() {
         long stopped = at.evidence().now().streams().stream()
                 .filter(s -> s.now().leader() == null || !at.who().quorate(s))
@@ -175,7 +177,7 @@ record Headline(Situation at) {
         return String.join(", ", parts);
     }
 
-    /** The reserves that run, by what they are there for. */
+    /** Returns the running standby servers by role. */
     private SortedMap<Role, List<ServerName>> reserves() {
         return at.servers().stream()
                 .filter(s -> s.answers() && s.role() != null && s.role() != Role.SERVER)

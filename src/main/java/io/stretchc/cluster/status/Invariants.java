@@ -6,19 +6,37 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /**
- * The one list of what is checked in a cluster. {@code status}, {@code verify}, the metrics and the end of each plan ask
- * here, and show what they find in different detail.
+ * Runs all health checks on a snapshot. {@code status}, {@code verify}, the metrics and the end of each plan share this
+ * one list of checks, and differ only in how they present the results; see the package documentation.
+ *
+ * <p>To add a check:
+ *
+ * <ol>
+ *   <li>Write a static method in the {@code *Checks} class for its subject, and add it to {@link #CLUSTER_CHECKS} or
+ *       {@link #STREAM_CHECKS}. Ask {@link MembershipView} whether a member is reachable or current; the flags that
+ *       leaders report are stale for minutes after a crash. If the snapshot lacks a value, add it to the records in
+ *       {@code cluster.snapshot}, read it in {@code cluster.observe}, and describe it in {@code snapshot.schema.json}.
+ *   <li>Report to {@link Findings} with a {@link ProblemKind}. A new kind needs a wire name, a position in the order of
+ *       severity, and an entry in {@code status.schema.json}.
+ *   <li>Pass the {@link Invariant} that is violated, or null for a warning. A new invariant needs a page in {@code
+ *       src/docs/codes}, whose last section is the remedy. Its category decides whether plans must establish it; also
+ *       review {@link Invariant#moving} and {@link Expectation}.
+ *   <li>Add a case to {@code InvariantsTest}.
+ * </ol>
  */
 public final class Invariants {
-    /** Looks at one stream. */
-    private interface StreamCheck {
-        void judge(CheckContext evidence, StreamState stream, Findings findings);
+    private interface ClusterCheck {
+        void run(CheckContext context, Findings findings);
     }
 
-    private static final List<BiConsumer<CheckContext, Findings>> CLUSTER = List.of(
+    private interface StreamCheck {
+        void run(CheckContext context, StreamState stream, Findings findings);
+    }
+
+    /** Run once for each snapshot. */
+    private static final List<ClusterCheck> CLUSTER_CHECKS = List.of(
             MetaChecks::judge,
             ServerChecks::present,
             ServerChecks::versions,
@@ -28,17 +46,22 @@ public final class Invariants {
             ServerChecks::accounts,
             ServerChecks::groups,
             LinkChecks::routes,
-            LinkChecks::clusters,
+            LinkChecks::checkGateways,
+            LinkChecks::checkLeafNodes,
             LinkChecks::certificates,
             StreamChecks::declared);
 
-    private static final List<StreamCheck> STREAMS = List.of(
+    /** Run for each stream that has a replica on a reachable server. */
+    private static final List<StreamCheck> STREAM_CHECKS = List.of(
+            StreamChecks::checkListed,
             StreamChecks::led,
             StreamChecks::whole,
-            StreamChecks::current,
-            StreamChecks::served,
+            StreamChecks::checkFormerMembers,
+            StreamChecks::checkUnreachableReplicas,
+            StreamChecks::checkLaggingReplicas,
+            StreamChecks::checkApiLevels,
             StreamChecks::limits,
-            ThresholdChecks::judge,
+            ThresholdChecks::checkThresholds,
             CopyChecks::alike,
             CopyChecks::origins,
             CopyChecks::beyond,
@@ -50,58 +73,62 @@ public final class Invariants {
 
     private Invariants() {}
 
-    private static Findings all(CheckContext evidence) {
-        var findings = new Findings(evidence);
-        CLUSTER.forEach(c -> c.accept(evidence, findings));
-        for (StreamState stream : evidence.now().streams()) {
-            int before = findings.troubles().size();
-            if (StreamChecks.seen(evidence, stream, findings)) {
-                STREAMS.forEach(c -> c.judge(evidence, stream, findings));
-            }
-            if (findings.troubles().size() == before) {
-                PlacementChecks.spread(evidence, stream, findings);
-            }
-        }
-        if (evidence.since() != null) {
-            ServerChecks.since(evidence, findings);
-            CopyChecks.since(evidence, findings);
-        }
-        return findings;
-    }
-
-    /** The problems, the worst first. */
-    public static List<Problem> troubles(CheckContext evidence) {
-        return all(evidence).troubles().stream().distinct().sorted().toList();
-    }
-
-    /** Returns whether something is broken about which {@code status} knows more: one look shows it, and a plan can mend it. */
-    public static boolean needPlan(ResolvedTopology topology, ClusterSnapshot seen) {
-        return judge(new CheckContext(topology, seen, null, null, Configurations.UNKNOWN)).stream()
-                .anyMatch(f -> f.verdict() == Verdict.BROKEN && f.invariant().planned());
+    /** Returns the problems, the most severe first. */
+    public static List<Problem> troubles(CheckContext context) {
+        return runChecks(context).troubles().stream().distinct().sorted().toList();
     }
 
     /**
-     * The findings about each invariant, at least one each, broken ones first. Invariants that compare over time are
-     * judged only if there is an earlier snapshot.
+     * Returns at least one finding for each invariant, violations first. Invariants that compare snapshots are included
+     * only if the context has a baseline.
      */
-    public static List<Finding> judge(CheckContext evidence) {
-        Findings found = all(evidence);
-        var all = new ArrayList<Finding>(found.findings());
-        boolean unseen = found.troubles().stream().anyMatch(t -> t.reason().unclear());
-        String checked = Messages.count(evidence.who().answering().size(), "server") + " and "
-                + Messages.count(evidence.now().streams().size(), "stream") + " checked.";
+    public static List<Finding> judge(CheckContext context) {
+        Findings reported = runChecks(context);
+        var findings = new ArrayList<>(reported.findings());
+        boolean hasUnobservedStreams =
+                reported.troubles().stream().anyMatch(p -> p.reason().unclear());
+        String checked = Messages.count(context.who().answering().size(), "server") + " and "
+                + Messages.count(context.now().streams().size(), "stream") + " checked.";
         for (Invariant invariant : Invariant.values()) {
-            if ((invariant.overTime() && evidence.since() == null)
-                    || found.findings().stream().anyMatch(f -> f.invariant() == invariant)) {
+            boolean isApplicable = !invariant.overTime() || context.since() != null;
+            if (!isApplicable || reported.findings().stream().anyMatch(f -> f.invariant() == invariant)) {
                 continue;
             }
-            boolean unknown = unseen && invariant.ofStreams();
-            all.add(new Finding(
-                    invariant,
-                    "cluster",
-                    unknown ? Verdict.UNKNOWN : Verdict.HOLDS,
-                    unknown ? evidence.notTold() + "not every stream was seen." : checked));
+            if (hasUnobservedStreams && invariant.ofStreams()) {
+                findings.add(new Finding(
+                        invariant, "cluster", Verdict.UNKNOWN, context.notTold() + "not every stream was seen."));
+            } else {
+                findings.add(new Finding(invariant, "cluster", Verdict.HOLDS, checked));
+            }
         }
-        return all.stream().sorted().toList();
+        return findings.stream().sorted().toList();
+    }
+
+    /** Returns whether a single snapshot shows a violation that a plan can repair. */
+    public static boolean needPlan(ResolvedTopology topology, ClusterSnapshot snapshot) {
+        return judge(new CheckContext(topology, snapshot, null, null, Configurations.UNKNOWN)).stream()
+                .anyMatch(f -> f.verdict() == Verdict.BROKEN && f.invariant().planned());
+    }
+
+    private static Findings runChecks(CheckContext context) {
+        var findings = new Findings(context);
+        CLUSTER_CHECKS.forEach(check -> check.run(context, findings));
+        for (StreamState stream : context.now().streams()) {
+            int problemsBefore = findings.troubles().size();
+            if (StreamChecks.isObserved(context, stream)) {
+                STREAM_CHECKS.forEach(check -> check.run(context, stream, findings));
+            } else {
+                StreamChecks.reportUnobserved(context, stream, findings);
+            }
+            // Advice on spreading replicas would distract from any other problem of the stream.
+            if (findings.troubles().size() == problemsBefore) {
+                PlacementChecks.spread(context, stream, findings);
+            }
+        }
+        if (context.since() != null) {
+            ServerChecks.since(context, findings);
+            CopyChecks.since(context, findings);
+        }
+        return findings;
     }
 }

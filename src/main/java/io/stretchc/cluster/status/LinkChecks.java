@@ -9,6 +9,7 @@ import static io.stretchc.cluster.status.ProblemKind.CERTIFICATE_ENDS_SOON;
 import static io.stretchc.cluster.status.ProblemKind.LINK_LOST;
 import static io.stretchc.cluster.status.ProblemKind.ROUTE_MISSING;
 
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.Links;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -29,16 +30,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Whether servers are connected, with each other and with linked clusters, and will be tomorrow. */
+/** Checks the routes, gateways and leaf node connections of servers, and the expiry of their certificates. */
 final class LinkChecks {
-    /** A certificate is renewed in time, and at once. */
-    private static final int SOON = 30;
+    /** Automatic renewal usually happens about this long before expiry, so it is only a warning. */
+    private static final int CERTIFICATE_WARNING_DAYS = 30;
 
-    private static final int NOW = 7;
+    private static final int CERTIFICATE_CRITICAL_DAYS = 7;
 
     private LinkChecks() {}
 
-    /** What the servers tell that answer; those of older snapshots tell nothing. */
+    /** Returns the connections of the reachable servers. Older snapshots have none. */
     private static SortedMap<ServerName, Links> links(CheckContext e) {
         var all = new TreeMap<ServerName, Links>();
         e.who().answering().forEach(s -> Optional.ofNullable(s.now().links()).ifPresent(l -> all.put(s.name(), l)));
@@ -46,8 +47,8 @@ final class LinkChecks {
     }
 
     /**
-     * Messages take one step between servers at most: two without a route do not hear each other, whoever else hears both. So
-     * the other one may be among those that run and were not heard from here.
+     * Checks that the routes form a full mesh. Messages take one hop at most, so two servers without a route cannot
+     * reach each other through a third. One of the two may therefore be only partially observed.
      */
     static void routes(CheckContext e, Findings f) {
         var routes = new TreeMap<ServerName, Set<String>>();
@@ -75,30 +76,43 @@ final class LinkChecks {
         }
     }
 
-    static void clusters(CheckContext e, Findings f) {
-        SortedMap<ServerName, Links> all = links(e);
+    static void checkGateways(CheckContext e, Findings f) {
         GatewaySpec gateway = e.cluster().gateway();
-        for (GatewaySpec.Remote other : gateway == null
-                ? List.<GatewaySpec.Remote>of()
-                : gateway.others(e.cluster().name())) {
-            List<ServerName> without = all.entrySet().stream()
-                    .filter(s ->
-                            gateways(e, s.getKey()) && !s.getValue().gateways().contains(other.name()))
+        if (gateway == null) {
+            return;
+        }
+        SortedMap<ServerName, Links> all = links(e);
+        // The servers of a lab run without the declared gateways.
+        all.keySet()
+                .removeIf(name -> e.who()
+                        .server(name)
+                        .filter(ServerState::hasGatewayListener)
+                        .isEmpty());
+        for (GatewaySpec.Remote remote : gateway.others(e.cluster().name())) {
+            List<ServerName> disconnected = all.entrySet().stream()
+                    .filter(entry -> !entry.getValue().gateways().contains(remote.name()))
                     .map(Map.Entry::getKey)
                     .toList();
-            String text = "These servers have no gateway connection to the cluster " + Messages.of(other.name()) + ": ";
-            f.servers(IV404, LINK_LOST, without, text);
+            String text =
+                    "These servers have no gateway connection to the cluster " + Messages.of(remote.name()) + ": ";
+            f.servers(IV404, LINK_LOST, disconnected, text);
+        }
+    }
+
+    static void checkLeafNodes(CheckContext e, Findings f) {
+        SortedMap<ServerName, Links> all = links(e);
+        if (all.isEmpty()) {
+            return;
         }
         var connected = new HashSet<String>();
         for (Links links : all.values()) {
             List<String> leafs = links.leafs();
             if (leafs == null) {
-                return; // a leaf node may be connected there
+                return; // any leaf node may be connected to this server
             }
             connected.addAll(leafs);
         }
-        for (ClusterModel leaf :
-                all.isEmpty() ? List.<ClusterModel>of() : e.topology().leafClusters()) {
+        for (ClusterModel leaf : e.topology().leafClusters()) {
             List<ServerName> lost = leaf.servers().stream()
                     .map(ServerModel::name)
                     .filter(n -> !leaf.remotes().isEmpty() && !connected.contains(n.text()))
@@ -108,33 +122,31 @@ final class LinkChecks {
         }
     }
 
-    /** Returns whether a server runs with gateways; those of a lab do not. */
-    private static boolean gateways(CheckContext e, ServerName server) {
-        return e.who()
-                .server(server)
-                .map(s -> s.now().settings())
-                .filter(s -> s.contains("\"gateway\":"))
-                .isPresent();
+    static void certificates(CheckContext e, Findings f) {
+        SortedMap<ServerName, String> critical = findExpiring(e, CERTIFICATE_CRITICAL_DAYS);
+        SortedMap<ServerName, String> soon = findExpiring(e, CERTIFICATE_WARNING_DAYS);
+        if (!critical.isEmpty()) {
+            f.servers(IV403, CERTIFICATE_ENDS, critical.keySet(), describeExpiry(critical, CERTIFICATE_CRITICAL_DAYS));
+        } else if (!soon.isEmpty()) {
+            f.servers(null, CERTIFICATE_ENDS_SOON, soon.keySet(), describeExpiry(soon, CERTIFICATE_WARNING_DAYS));
+        }
     }
 
-    static void certificates(CheckContext e, Findings f) {
-        for (int days : List.of(NOW, SOON)) {
-            var ends = new TreeMap<ServerName, String>();
-            links(e).forEach((server, links) -> {
-                String end = links.certificate();
-                if (end != null && left(links.at(), end).toDays() < days) {
-                    ends.put(server, end);
-                }
-            });
-            if (!ends.isEmpty()) {
-                boolean now = days == NOW;
-                String first = Collections.min(ends.values()).substring(0, "2026-01-01".length());
-                String text = "Certificates end within " + days + " days, the first on " + first + ", on";
-                ProblemKind kind = now ? CERTIFICATE_ENDS : CERTIFICATE_ENDS_SOON;
-                f.servers(now ? IV403 : null, kind, ends.keySet(), text);
-                return;
+    /** Returns the expiry times that are less than the given number of days away, by each server's own clock. */
+    private static SortedMap<ServerName, String> findExpiring(CheckContext e, int days) {
+        var expiries = new TreeMap<ServerName, String>();
+        links(e).forEach((server, links) -> {
+            String expiry = links.certificate();
+            if (expiry != null && left(links.at(), expiry).toDays() < days) {
+                expiries.put(server, expiry);
             }
-        }
+        });
+        return expiries;
+    }
+
+    private static String describeExpiry(SortedMap<ServerName, String> expiries, int days) {
+        String firstDate = Collections.min(expiries.values()).substring(0, "YYYY-MM-DD".length());
+        return "Certificates end within " + days + " days, the first on " + firstDate + ", on";
     }
 
     private static Duration left(String now, String end) {

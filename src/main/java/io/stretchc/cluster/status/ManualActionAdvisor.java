@@ -5,9 +5,13 @@ import io.stretchc.language.topology.ServerName;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What only a person can do or see to: everything that no plan does. */
+/**
+ * Adds the next steps that no plan can take.
+ *
+ * @param ending the topology and connection options with which each suggested command ends
+ * @param steps the steps so far, to which this class appends
+ */
 record ManualActionAdvisor(Situation at, String ending, List<NextStep> steps) {
-    /** Adds the steps to the list. */
     void add() {
         if (!at.doubled().isEmpty()) {
             look("Two processes have one name, and no plan is possible while both run. Stop the one that started last,"
@@ -35,13 +39,17 @@ record ManualActionAdvisor(Situation at, String ending, List<NextStep> steps) {
         if (led && (at.catchingUp() > 0 || !at.meta().behind().isEmpty())) {
             steps.add(NextStep.run(
                     NextStep.Kind.CHECK_AGAIN,
-                    "Replicas are catching up by themselves. If one stays behind for minutes, let another server lead its stream: `nats stream cluster step-down STREAM`. Watch them:",
+                    "Replicas are catching up by themselves. If one stays behind for minutes, let"
+                            + " another server lead its stream: `nats stream cluster step-down STREAM`. Watch them:",
                     "stretchc status --watch " + ending));
         }
         ahead();
     }
 
-    /** Copies with messages that no other has come first: other steps can discard them. */
+    /**
+     * Protects replicas with messages that no other has. These steps come first, because others can discard the
+     * messages.
+     */
     private void copies() {
         for (Problem t : at.troubles()) {
             if (t.reason() == ProblemKind.LEADER_BEHIND) {
@@ -59,18 +67,20 @@ record ManualActionAdvisor(Situation at, String ending, List<NextStep> steps) {
     }
 
     /**
-     * What will stop the cluster soon, or already did. Where nothing else is to be done, this is what {@code verify} says about all
-     * that is broken, so that neither command sends people to the other.
+     * Adds the remedies of violations that no plan repairs. If there is no other step, adds those of all violations, so
+     * that {@code status} and {@code verify} never just refer to each other.
      */
     private void ahead() {
-        boolean first = steps.isEmpty();
-        mend(at.has(ProblemKind.CERTIFICATE_ENDS_SOON), Invariant.IV403);
+        boolean hasNoOtherStep = steps.isEmpty();
+        if (at.has(ProblemKind.CERTIFICATE_ENDS_SOON)) {
+            addRemedy(Invariant.IV403);
+        }
         Invariants.judge(at.evidence()).stream()
                 .filter(f -> f.verdict() == Verdict.BROKEN)
                 .map(Finding::invariant)
                 .distinct()
-                .filter(i -> first || !i.planned())
-                .forEach(i -> mend(true, i));
+                .filter(invariant -> hasNoOtherStep || !invariant.planned())
+                .forEach(this::addRemedy);
     }
 
     private void streams() {
@@ -78,19 +88,28 @@ record ManualActionAdvisor(Situation at, String ending, List<NextStep> steps) {
         List<ServerName> unheard = at.who().unheard();
         boolean leaderless = at.evidence().now().streams().stream()
                 .anyMatch(s -> s.now().leader() == null && at.who().quorate(s));
-        mend(leaderless && unheard.isEmpty() && !at.has(ProblemKind.STORAGE_FULL), Invariant.IV204);
-        mend(at.has(ProblemKind.TOO_FEW_SERVERS) && silent.isEmpty(), Invariant.IV202);
-        mend(at.has(ProblemKind.ORIGIN_SILENT), Invariant.IV211);
-        mend(at.has(ProblemKind.NO_COPY) && silent.isEmpty() && unheard.isEmpty(), Invariant.IV201);
+        if (leaderless && unheard.isEmpty() && !at.has(ProblemKind.STORAGE_FULL)) {
+            addRemedy(Invariant.IV204);
+        }
+        if (at.has(ProblemKind.TOO_FEW_SERVERS) && silent.isEmpty()) {
+            addRemedy(Invariant.IV202);
+        }
+        if (at.has(ProblemKind.ORIGIN_SILENT)) {
+            addRemedy(Invariant.IV211);
+        }
+        if (at.has(ProblemKind.NO_COPY) && silent.isEmpty() && unheard.isEmpty()) {
+            addRemedy(Invariant.IV201);
+        }
     }
 
     private void look(String text) {
         steps.add(NextStep.run(NextStep.Kind.CHECK_AGAIN, text, "stretchc status " + ending));
     }
 
-    private void mend(boolean broken, Invariant invariant) {
+    /** Adds the remedy of an invariant, unless an earlier step, such as a planner's refusal, already quotes it. */
+    private void addRemedy(Invariant invariant) {
         String text = invariant.wayOut().replace("TOPOLOGY", ending);
-        if (broken && steps.stream().noneMatch(s -> s.text().endsWith(text))) {
+        if (steps.stream().noneMatch(step -> step.text().endsWith(text))) {
             say(text);
         }
     }

@@ -19,10 +19,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The servers of a cluster that answer, and their roles: the one place that says who is heard, not fully heard, or silent.
- * Servers are identified by peer id, which is derived from the
- * name. A member that did not answer is not alive: after a SIGKILL, leaders report it as online and current for 20 s to
- * 150 s (nats-server 2.10 to 2.15).
+ * Classifies the servers and Raft members of a snapshot. A server is reachable (it responded), partially observed (it
+ * runs, but its JetStream state is unknown) or unreachable. Servers are matched by peer id.
+ *
+ * <p>Only a response proves that a member is alive: after a SIGKILL, leaders report it as online and current for 20 s
+ * to 150 s (nats-server 2.10 to 2.15).
  */
 public final class MembershipView {
     private final ClusterModel cluster;
@@ -47,24 +48,23 @@ public final class MembershipView {
                         .putIfAbsent(s.name().peerId(), s));
     }
 
-    /** All servers of the cluster that answer, by name. */
+    /** Returns the servers of this cluster that responded, sorted by name. */
     public List<ServerState> answering() {
         return answering.values().stream()
                 .sorted(Comparator.comparing(ServerState::name))
                 .toList();
     }
 
-    /** The names of those that are so. */
     List<ServerName> answering(Predicate<ServerState> which) {
         return answering().stream().filter(which).map(ServerState::name).toList();
     }
 
-    /** The servers of connected clusters that answer and vote in the same meta group. */
+    /** Returns the responding servers of connected clusters that vote in the same meta group. */
     public List<ServerState> partners() {
         return List.copyOf(partners.values());
     }
 
-    /** Returns whether servers of other clusters vote in the meta group, or may: its leader has no home then. */
+    /** Returns whether servers of other clusters may vote in the meta group. Its leader then has no preferred site. */
     public boolean sharesMetaGroup() {
         return !partners.isEmpty() || cluster.gateway() != null;
     }
@@ -75,41 +75,41 @@ public final class MembershipView {
     }
 
     /**
-     * Servers that run but did not tell everything. What they have is unknown: nothing may be called missing, and nothing
-     * given up, because they did not tell it.
+     * Returns the servers that run but whose replicas are unknown. Nothing may be reported as missing, or declared
+     * lost, just because they did not report it.
      */
     public List<ServerName> unheard() {
         return unheard;
     }
 
-    /** Of these servers, those that may have a copy of the stream and did not say so; all if its members are unknown. */
+    /** Returns the partially observed servers among the members of a group; all of them if the members are unknown. */
     public List<ServerName> unheard(List<Member> members) {
         return unheard().stream()
                 .filter(n -> members.isEmpty() || members.stream().anyMatch(m -> m.is(n)))
                 .toList();
     }
 
-    /** Returns whether a member is silent: it does not take part, as far as anybody can tell. */
+    /** Returns whether a member is neither alive nor partially observed. */
     public boolean silent(Member member) {
         return !alive(member) && !member.on(unheard);
     }
 
-    /** Returns whether a member works: it answers and keeps up with its leader. */
+    /** Returns whether a member is alive and keeps up with its leader. */
     public boolean works(Member member) {
         return alive(member) && member.keepsUp();
     }
 
-    /** Returns whether a member answers, but does not keep up with its leader. */
+    /** Returns whether a member is alive but does not keep up with its leader. */
     public boolean lags(Member member) {
         return alive(member) && !member.keepsUp();
     }
 
-    /** Returns whether a member is gone for good: the topology does not have it, or the meta group no longer counts it. */
+    /** Returns whether a member is stale: the topology does not declare it, or it was removed from the meta group. */
     public boolean gone(Member member) {
         return !known(member.peer()) || (meta.now().leader() != null && !meta.counts(member.peer()));
     }
 
-    /** Servers of the topology that are silent. */
+    /** Returns the declared servers that neither responded nor are known to run. */
     public List<ServerName> silent() {
         return ServerModel.names(cluster.servers()).stream()
                 .filter(n -> !answering.containsKey(n.peerId()) && !unheard.contains(n))
@@ -117,49 +117,49 @@ public final class MembershipView {
                 .toList();
     }
 
-    /** The server of a member, if it answers. */
+    /** Returns a member's server if it responded. */
     public Optional<ServerState> server(Member member) {
         return Optional.ofNullable(answering.get(member.peer()));
     }
 
-    /** The server with this name, if it answers. */
+    /** Returns a server if it responded. */
     public Optional<ServerState> server(ServerName name) {
         return Optional.ofNullable(answering.get(name.peerId()));
     }
 
-    /** Those of the members that can take part in their groups and whose servers are so. */
+    /** Returns the members that are alive and whose servers match the predicate. */
     List<Member> on(List<Member> members, Predicate<ServerState> which) {
         return members.stream()
                 .filter(m -> alive(m) && server(m).filter(which).isPresent())
                 .toList();
     }
 
-    /** Returns whether a member can take part in its groups. */
+    /** Returns whether a member's server responded and has not disabled JetStream. */
     public boolean alive(Member member) {
         ServerState server = answering.getOrDefault(member.peer(), partners.get(member.peer()));
         return server != null && server.jetstream() != ServerState.JetStream.DISABLED;
     }
 
-    /** Returns whether enough members of a stream answer to elect its leader. */
+    /** Returns whether enough members of a stream are alive to elect a leader. */
     boolean quorate(StreamState stream) {
         return stream.members().stream().filter(this::alive).count()
                 >= Quorum.of(stream.members().size());
     }
 
-    /** The name of a member; if no server knows it any more, the one that the topology has for its id. */
+    /** Returns a member's name, from the topology if servers know only its peer id. */
     public Optional<ServerName> name(Member member) {
         return Optional.ofNullable(member.name())
                 .or(() -> Optional.ofNullable(declared.get(member.peer())).map(ServerModel::name));
     }
 
-    /** Returns whether the topology has this peer, as an ordinary server or as a reserve, or a connected cluster does. */
+    /** Returns whether a peer is a declared regular or standby server, or a server of a connected cluster. */
     public boolean known(String peer) {
         return declared.containsKey(peer) || standIns.containsKey(peer) || partners.containsKey(peer);
     }
 
     /**
-     * The server of the topology that a running server corresponds to. A stand-in has the name of the server that it
-     * replaces; only its tags distinguish the two.
+     * Returns the declaration of a running server. A stand-in has the name of the server that it replaces; only its
+     * tags distinguish the two.
      */
     public Optional<ServerModel> model(ServerState server) {
         ServerModel usual = declared.get(server.peer());
@@ -168,14 +168,14 @@ public final class MembershipView {
         return Optional.ofNullable(usual == null || standsIn ? standIn : usual);
     }
 
-    /** Returns whether the topology has a running server, as one of this kind. */
+    /** Returns whether a running server is declared, and its declaration matches the predicate. */
     public boolean has(ServerState server, Predicate<ServerModel> kind) {
         return model(server).filter(kind).isPresent();
     }
 
     /**
-     * The servers of the topology that do not answer and that a server with an unknown name may be: they have its tags,
-     * except for the unique one.
+     * Returns the unreachable declared servers that an undeclared one may have been renamed from: those with the same
+     * tags, apart from the unique tag.
      */
     List<ServerName> former(ServerState stranger) {
         return cluster.servers().stream()
@@ -191,7 +191,7 @@ public final class MembershipView {
         return Tag.folded(tags).stream().filter(t -> !Tag.isUnique(t, unique)).toList();
     }
 
-    /** The number of servers that answer, could hold the stream by their tags, and are no members of it. */
+    /** Counts the reachable servers that match a stream's placement and are not members of it yet. */
     long able(StreamState stream) {
         return answering().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.ENABLED)
@@ -201,19 +201,19 @@ public final class MembershipView {
                 .count();
     }
 
-    /** The reserves that answer. */
+    /** Returns the arbiters, stand-ins and replacements that responded. */
     public List<ServerState> guests() {
         return answering().stream()
                 .filter(s -> has(s, m -> m.role() != Role.SERVER))
                 .toList();
     }
 
-    /** The tags of the topology that a server lacks. */
+    /** Returns the declared tags that a server runs without. */
     public List<String> lacking(ServerState server) {
         return model(server).map(m -> minus(m.tags(), server.tags())).orElse(List.of());
     }
 
-    /** The tags of a server that the topology does not have. */
+    /** Returns the tags that a server runs with although they are not declared. */
     public List<String> beyond(ServerState server) {
         return model(server)
                 .filter(ServerModel::declared)

@@ -32,7 +32,7 @@ import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether the meta group has one leader, the members of the topology, and a majority. */
+/** Checks that the meta group has one leader, the declared members, and its natural quorum. */
 final class MetaChecks {
     private MetaChecks() {}
 
@@ -43,9 +43,9 @@ final class MetaChecks {
         quorum(e, f);
         List<ServerName> claims = e.now().meta().now().claims();
         if (claims.isEmpty()) {
-            f.cluster(IV101, META_LEADERLESS, META, claims, "No server claims to be the leader.");
+            f.addMetaGroupProblem(IV101, META_LEADERLESS, claims, "No server claims to be the leader.");
         } else if (claims.size() > 1) {
-            f.cluster(IV101, META_SPLIT, META, claims, "%s%s.", CensusText.CLAIMS, claims);
+            f.addMetaGroupProblem(IV101, META_SPLIT, claims, "%s%s.", CensusText.CLAIMS, claims);
         }
         ServerName leader = e.now().meta().now().leader();
         if (leader == null) {
@@ -60,19 +60,19 @@ final class MetaChecks {
         home(e, f, leader);
     }
 
-    /** Followers of nats-server 2.10 to 2.14 name a dead leader for more than 20 s. */
+    /** Checks that all servers name the same leader. Followers on 2.10 to 2.14 name a dead one for more than 20 s. */
     private static void named(CheckContext e, Findings f, ServerName leader) {
         List<ServerName> others = e.who()
                 .answering(s -> s.jetstream() != JetStream.DISABLED
                         && s.now().meta() != null
                         && !leader.equals(s.now().meta().leader()));
         if (!others.isEmpty()) {
-            f.cluster(IV101, META_VIEWS_DIFFER, META, others, """
+            f.addMetaGroupProblem(IV101, META_VIEWS_DIFFER, others, """
                     `%s` leads the meta group, but these servers name another leader or none: %s.""", leader, others);
         }
     }
 
-    /** Only the leader's list is authoritative. */
+    /** Compares the leader's list of members, which is authoritative, with the topology. */
     private static void members(CheckContext e, Findings f) {
         MetaGroup meta = e.now().meta();
         List<ServerName> voters = ServerModel.names(e.cluster().voters());
@@ -82,30 +82,32 @@ final class MetaChecks {
                 .filter(m -> voters.stream().noneMatch(m::is) && !e.who().partner(m))
                 .toList();
         if (!absent.isEmpty()) {
-            f.cluster(IV102, SERVER_LEFT_OUT, META, absent, """
+            f.addMetaGroupProblem(IV102, SERVER_LEFT_OUT, absent, """
                     The meta group does not count %s, so no stream is placed there. `stretchc plan` takes back what a
                     recovery removed.""", absent);
         }
         if (e.who().sharesMetaGroup()) {
-            return; // who is unknown here may be at home there
+            return; // members that this topology lacks may belong to a connected cluster
         }
         if (!beyond.isEmpty()) {
-            f.cluster(IV102, RESERVE_RUNS, META, e.names(beyond), """
+            f.addMetaGroupProblem(IV102, RESERVE_RUNS, e.names(beyond), """
                     The meta group also counts %s.""", beyond);
         } else if (absent.isEmpty()
                 && meta.size() != voters.size() + e.who().partners().size()) {
-            f.cluster(IV102, MEMBER_UNKNOWN, META, List.of(), """
+            f.addMetaGroupProblem(IV102, MEMBER_UNKNOWN, List.of(), """
                     The meta group counts %s members, but the topology has %s.""", meta.size(), voters.size());
         }
         List<Member> unknown =
                 beyond.stream().filter(m -> !e.who().known(m.peer())).toList();
         if (!unknown.isEmpty()) {
-            f.cluster(IV105, MEMBER_UNKNOWN, META, e.names(unknown), """
+            f.addMetaGroupProblem(IV105, MEMBER_UNKNOWN, e.names(unknown), """
                     The meta group counts members that the topology does not have: %s.""", unknown);
         }
     }
 
-    /** Returns whether only servers of connected clusters are missing in the meta group: no change of this cluster brings them back. */
+    /**
+     * Returns whether only members in connected clusters are unreachable. No plan for this cluster can bring them back.
+     */
     static boolean othersAway(CheckContext e) {
         List<Member> members = e.now().meta().members();
         return e.who().sharesMetaGroup()
@@ -120,28 +122,30 @@ final class MetaChecks {
         List<Member> silent = meta.members().stream().filter(e.who()::silent).toList();
         if (!silent.isEmpty()) {
             int left = meta.size() - silent.size();
-            f.cluster(IV103, SERVER_SILENT, META, e.names(silent), """
+            f.addMetaGroupProblem(
+                    IV103, SERVER_SILENT, e.names(silent), """
                     %s of %s members answer, %s are needed; these do not answer:
                     %s.""", left, meta.size(), meta.majority(), silent);
         }
         List<Member> behind = meta.members().stream().filter(e.who()::lags).toList();
         if (!behind.isEmpty()) {
-            f.cluster(IV103, META_BEHIND, META, e.names(behind), """
+            f.addMetaGroupProblem(IV103, META_BEHIND, e.names(behind), """
                     These members do not keep up with the leader: %s.""", behind);
         }
     }
 
-    /** A rescue (nats-server 2.15) is per server and in memory; earlier versions cannot lower the quorum. */
+    /** Checks for a lowered quorum. A rescue (2.15) is per server and in memory; earlier versions cannot lower it. */
     private static void quorum(CheckContext e, Findings f) {
         var lowered = new ArrayList<ServerName>();
         String numbers = "";
         for (ServerState server : e.who().answering()) {
             MetaView view = server.now().meta();
-            int size = view == null ? 0 : view.clusterSize();
+            if (view == null || view.clusterSize() <= 0) {
+                continue;
+            }
+            int size = view.clusterSize();
             int natural = Quorum.of(size);
-            if (view != null
-                    && size > 0
-                    && (view.rescue() || (view.quorumNeeded() > 0 && view.quorumNeeded() != natural))) {
+            if (view.rescue() || (view.quorumNeeded() > 0 && view.quorumNeeded() != natural)) {
                 lowered.add(server.name());
                 numbers = text("""
                         %s of %s members can decide, and a majority is %s, on""", view.quorumNeeded(), size, natural);
@@ -158,7 +162,7 @@ final class MetaChecks {
         if (!preferred.isEmpty()
                 && !e.who().sharesMetaGroup()
                 && e.site(leader).filter(preferred::contains).isEmpty()) {
-            f.cluster(IV208, META_LEADER_AWAY, META, List.of(leader), """
+            f.addMetaGroupProblem(IV208, META_LEADER_AWAY, List.of(leader), """
                     `%s` leads the meta group, but its leader belongs in %s.""", leader, preferred);
         }
     }

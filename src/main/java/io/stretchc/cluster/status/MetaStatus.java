@@ -13,21 +13,20 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meta group, which decides where streams are placed.
+ * The status of the meta group.
  *
- * @param leader the one server that claims to be the leader; followers of nats-server 2.10 to 2.14 name a dead one for
- * 20 s and more, so their view does not count
- * @param size number of members that the group counts; 0 for a server outside any cluster, which has no meta group
- * @param needed number of members that a decision needs now; less than the majority while a rescue is active
+ * @param leader the one server that claims to be the leader. The view of followers is ignored: on 2.10 to 2.14 they
+ *     name a dead leader for 20 s and more
+ * @param size the number of members; 0 for a standalone server, which has no meta group
+ * @param needed the present quorum; less than the majority while a rescue is active
  * @param natural the majority
- * @param live number of members that answer; a member that did not answer the census is not alive, whatever the leader
- * reports
- * @param margin number of further members that may fail; also 0 if there are too few already
- * @param rescue whether a lowered quorum is active
- * @param isolated whether the server that claims to be the leader reaches too few members to decide
- * @param unknown members that the topology does not have, by name or peer id
- * @param leftOut servers of the topology that answer but that the group does not count
- * @param behind members that answer but do not keep up with the leader
+ * @param live the number of members that are running, whatever the leader reports
+ * @param margin the fault tolerance: how many more members may fail; also 0 without a quorum
+ * @param rescue whether the quorum is lowered
+ * @param isolated whether a quorum is running, but the leader reports too many of its members as offline
+ * @param unknown members that the topology does not declare, by name or peer id
+ * @param leftOut declared servers that respond but are not members
+ * @param behind members that respond but do not keep up with the leader
  */
 public record MetaStatus(
         @JsonProperty("leader") @Nullable ServerName leader,
@@ -41,7 +40,6 @@ public record MetaStatus(
         @JsonProperty("unknown") List<String> unknown,
         @JsonProperty("left_out") List<ServerName> leftOut,
         @JsonProperty("behind") List<ServerName> behind) {
-    /** The meta group as it was seen. */
     static MetaStatus of(CheckContext e, List<Problem> troubles) {
         MetaGroup group = e.now().meta();
         ServerName leader = group.now().leader();
@@ -65,7 +63,6 @@ public record MetaStatus(
                 leader, group.size(), needed, natural, live, margin, rescue, isolated, unknown, left, behind);
     }
 
-    /** The servers that answer and have this problem. */
     private static List<ServerName> here(CheckContext e, List<Problem> troubles, ProblemKind reason) {
         return Problem.servers(troubles, reason).stream()
                 .filter(n -> e.who().server(n).isPresent())
@@ -73,16 +70,14 @@ public record MetaStatus(
     }
 
     /**
-     * The servers that answer and vote while there is no leader: members and, up to 2.11 and at best all together up to
-     * 2.12.13 and 2.14.3, new servers.
+     * Counts the reachable servers that vote while there is no leader. Members always do. New servers do up to 2.11,
+     * and at best all together up to 2.12.13 and 2.14.3.
      */
     private static int votes(CheckContext e) {
         List<ServerName> declared = ServerModel.names(e.cluster().voters());
         SortedSet<ServerName> members = e.now().metaMembers(declared).orElse(new TreeSet<>(declared));
         List<ServerState> voting = e.who().answering().stream()
-                .filter(s -> s.now().meta() == null
-                        ? s.jetstream() == ServerState.JetStream.UNKNOWN // it did not say
-                        : s.now().meta().clusterSize() > 0)
+                .filter(MetaStatus::mayBeInMetaGroup)
                 .filter(s -> members.contains(s.name())
                         || Technique.ARBITER.worksOn(s.version())
                         || Technique.NEW_SERVERS.worksOn(s.version()))
@@ -90,8 +85,12 @@ public record MetaStatus(
         return e.who().partners().size() + voting.size();
     }
 
-    /** Returns whether enough members answer to decide. */
     public boolean quorate() {
         return live >= needed && !isolated;
+    }
+
+    private static boolean mayBeInMetaGroup(ServerState server) {
+        ServerState.MetaView view = server.now().meta();
+        return view == null ? server.jetstream() == ServerState.JetStream.UNKNOWN : view.clusterSize() > 0;
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A remedy that {@code status} suggests. Programs act on the kind, the command and the servers; the text is for display.
+ * A remedy that {@code status} suggests. Programs act on the kind, command and servers; the text is for display.
  *
  * @param text when and why to take the step
  * @param command the command line to run; null for a manual step

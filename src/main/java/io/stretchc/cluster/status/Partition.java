@@ -30,7 +30,9 @@ public record Partition(ClusterSnapshot snapshot) {
         return other.servers().stream().anyMatch(s -> contains(s.now().id()));
     }
 
-    /** The meta leader, if a quorum is in this partition. A leader that lost its quorum keeps its title for a while. */
+    /**
+     * Returns the meta leader if it has a quorum in this partition. Without one, it still claims to lead for a while.
+     */
     Optional<ServerName> metaLeader() {
         return Optional.ofNullable(snapshot.meta().now().leader())
                 .filter(leader -> present(snapshot.meta().members()) >= snapshot.quorum());

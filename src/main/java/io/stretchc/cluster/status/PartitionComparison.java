@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Tells a split-brain from a plain network partition, which heals without loss. Partitions have diverged if more than one
- * has a quorum of the same Raft group, or if one has failed over from servers that run in another.
+ * Distinguishes split-brain from a plain network partition, which heals without loss. Partitions have diverged if more
+ * than one has a quorum of the same Raft group, or if one has failed over from servers that run in another.
  */
 record PartitionComparison(Standbys standbys, List<Partition> partitions) {
     Optional<SplitBrain> splitBrain() {
@@ -28,7 +28,7 @@ record PartitionComparison(Standbys standbys, List<Partition> partitions) {
         return Optional.of(new SplitBrain(partitions.stream().map(this::side).toList(), streams));
     }
 
-    /** Returns whether another partition has failed over from this one, and not also the other way round. */
+    /** Returns whether another partition has failed over from this one, but not vice versa. */
     boolean declaredLost(Partition partition) {
         return others(partition).stream().anyMatch(o -> failedOver(o, partition) && !failedOver(partition, o));
     }
@@ -37,7 +37,7 @@ record PartitionComparison(Standbys standbys, List<Partition> partitions) {
         return replaced(survivor, lost) || forcedQuorum(survivor);
     }
 
-    /** Returns whether the survivor runs a stand-in for a server of the other partition, or has removed it as a peer. */
+    /** Returns whether the survivor runs a stand-in for a server of the other partition, or has removed that peer. */
     private boolean replaced(Partition survivor, Partition lost) {
         if (survivor.metaLeader().isEmpty()) {
             return false;

@@ -31,21 +31,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Whether streams are configured as declared, and their replicas and leaders are where they belong. */
+/** Checks that streams are configured as declared, and that their replicas and leaders are placed correctly. */
 final class PlacementChecks {
     private PlacementChecks() {}
 
-    /** Streams that are not declared are only compared with what a plan noted. */
+    /**
+     * Compares a stream with its declaration. An undeclared stream is compared with what a plan noted in its metadata.
+     */
     static void declared(CheckContext e, StreamState stream, Findings f) {
         StreamSpec spec = e.declared().of(stream).orElse(null);
         StreamConfig has = stream.config();
-        int had = StreamHome.replicas(has.json()).orElse(0);
-        if (spec == null && had > has.replicas()) {
-            f.stream(IV205, REPLICAS_MISSING, stream, List.of(), """
-                    A plan scaled the stream from %s to %s [replica|replicas]. `stretchc plan` scales it back once enough
-                    servers run.""", had, has.replicas());
-        }
         if (spec == null) {
+            int originalReplicas = StreamHome.replicas(has.json()).orElse(0);
+            if (originalReplicas > has.replicas()) {
+                f.stream(IV205, REPLICAS_MISSING, stream, List.of(), """
+                        A plan scaled the stream from %s to %s [replica|replicas]. `stretchc plan` scales it back once
+                        enough servers run.""", originalReplicas, has.replicas());
+            }
             return;
         }
         var differs = new ArrayList<String>();
@@ -92,8 +94,8 @@ final class PlacementChecks {
         }
     }
 
-    /** Where a stream is configured for another placement, its replicas are mostly elsewhere, too. */
-    private static void elsewhere(CheckContext e, StreamState stream, Findings f) {
+    /** Checks the replicas against the declared placement, if the stream is configured with another one. */
+    private static void checkDeclaredPlacement(CheckContext e, StreamState stream, Findings f) {
         List<String> wanted = e.declared().of(stream).map(e.declared()::tags).orElse(List.of());
         List<Member> wrong = e.who().on(stream.members(), s -> !Tag.matches(s.openTags(), wanted));
         if (!wrong.isEmpty() && !wanted.equals(Tag.folded(stream.config().placementTags()))) {
@@ -102,9 +104,9 @@ final class PlacementChecks {
         }
     }
 
-    /** A change of tags moves no stream: it stays until something else moves it (nats-server 2.10 to 2.15). */
+    /** Checks that the replicas match the placement. Changing a server's tags moves no stream (2.10 to 2.15). */
     static void placed(CheckContext e, StreamState stream, Findings f) {
-        elsewhere(e, stream, f);
+        checkDeclaredPlacement(e, stream, f);
         List<String> wanted = stream.config().placementTags();
         List<Member> wrong = e.who().on(stream.members(), s -> !Tag.matches(s.openTags(), wanted));
         if (!wrong.isEmpty() && !wanted.isEmpty()) {
@@ -124,7 +126,7 @@ final class PlacementChecks {
         }
     }
 
-    /** A placement that names a tag with the unique prefix disables the rule for its streams (nats-server 2.9 to 2.15). */
+    /** Checks that no two replicas share a unique tag. A placement that names such a tag is exempt (2.9 to 2.15). */
     static void apart(CheckContext e, StreamState stream, Findings f) {
         String prefix = Tag.fold(e.cluster().uniqueTag().prefix());
         if (prefix.isEmpty()
@@ -147,7 +149,7 @@ final class PlacementChecks {
         });
     }
 
-    /** Elections are random: after one, a leader may be anywhere until it is asked to move. */
+    /** Checks that the leader is in its preferred site, if a replica runs there. Elections ignore the preference. */
     static void home(CheckContext e, StreamState stream, Findings f) {
         ServerName leader = stream.now().leader();
         Optional<SiteName> home = e.declared().of(stream).flatMap(e.declared()::home);
@@ -162,7 +164,9 @@ final class PlacementChecks {
         }
     }
 
-    /** Finds streams with all replicas in one site: nats-server spreads replicas over unique tags, not over sites. */
+    /**
+     * Warns of a stream with all replicas in one site: nats-server spreads replicas over unique tags, not over sites.
+     */
     static void spread(CheckContext e, StreamState stream, Findings f) {
         List<String> tags = stream.config().placementTags();
         Set<SiteName> sites = e.names(stream.members()).stream()
@@ -193,7 +197,7 @@ final class PlacementChecks {
         }
     }
 
-    /** Returns whether servers of other sites answer that can hold a stream with these tags. */
+    /** Returns whether a reachable server outside the given sites matches the placement tags. */
     private static boolean elsewhere(CheckContext e, Set<SiteName> sites, List<String> tags) {
         return e.who().answering().stream()
                 .filter(s -> Tag.matches(s.tags(), tags))

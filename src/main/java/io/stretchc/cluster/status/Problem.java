@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A problem of a stream, of servers or of the meta group.
+ * A problem of a stream, of servers or of the meta group, as {@code status} prints it.
  *
- * @param account the account of the stream; empty if it is not about a stream
- * @param stream its name
+ * @param account the account of the stream; empty if the problem is not about a stream
+ * @param stream the name of the stream; empty likewise
  * @param text a sentence with the numbers
- * @param servers the servers concerned
+ * @param servers the affected servers
  */
 public record Problem(
         @JsonProperty("account") String account,
@@ -26,12 +26,11 @@ public record Problem(
             .thenComparing(Problem::stream)
             .thenComparing(Problem::text);
 
-    /** Returns whether one of these problems is of this kind. */
     public static boolean has(List<Problem> troubles, ProblemKind reason) {
         return troubles.stream().anyMatch(t -> t.reason() == reason);
     }
 
-    /** The servers that have a problem of this kind. */
+    /** Returns the servers that are affected by problems of the given kind. */
     public static List<ServerName> servers(List<Problem> troubles, ProblemKind reason) {
         return troubles.stream()
                 .filter(t -> t.reason() == reason)
@@ -41,7 +40,7 @@ public record Problem(
                 .toList();
     }
 
-    /** The number of streams that have one of these problems. */
+    /** Counts the streams that have a matching problem. */
     public static long streams(List<Problem> troubles, Predicate<Problem> which) {
         return troubles.stream()
                 .filter(t -> !t.reason().ofServers() && which.test(t))

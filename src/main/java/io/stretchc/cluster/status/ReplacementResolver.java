@@ -17,18 +17,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Adapts a topology to the replacements that run. A site that was lost comes back under other names, those of its
- * replacements, and keeps them, since the removed names are refused (2.10.27 for good, later versions for five
- * minutes). Until the topology is updated, it is read as if it already listed the replacements.
+ * Adapts a topology to the replacement servers that are running. A lost site is rebuilt under new names and keeps them,
+ * because nats-server refuses removed names (permanently on 2.10.27, for five minutes on later versions). Until the
+ * topology is updated, it is read as if it already declared the replacements.
  *
  * @param topology the topology with replacements in place of the servers that they replaced
- * @param notes differences from the topology as written, one sentence each
+ * @param notes the differences from the topology as written, one sentence each
  */
 public record ReplacementResolver(ResolvedTopology topology, List<String> notes) {
-    /** The topology as it runs, including the derived standby servers that run. */
+    /** Resolves the replacements, and adds the derived standby servers that are running. */
     public static ReplacementResolver of(ResolvedTopology topology, ClusterSnapshot seen) {
         ClusterModel backbone = RunningStandbys.addTo(topology, seen).backbone();
-        Stream<Member> members = seen.meta().members().isEmpty() // without a leader, only streams tell who was there
+        Stream<Member> members = seen.meta().members().isEmpty() // without a leader, only streams list the members
                 ? seen.streams().stream().flatMap(s -> s.members().stream())
                 : seen.meta().members().stream();
         Set<ServerName> here = Stream.concat(
@@ -65,7 +65,7 @@ public record ReplacementResolver(ResolvedTopology topology, List<String> notes)
         return "Write this into the topology, and keep the other keys of " + whose + ": " + keys + ".";
     }
 
-    /** The servers of a site in which single servers were replaced; empty if none was. */
+    /** Returns the servers of a site in which individual servers were replaced; empty if none was. */
     private static List<ServerModel> replaced(ClusterModel now, Site site, Set<ServerName> here) {
         var servers = new ArrayList<ServerModel>();
         for (ServerModel server : now.in(site.name())) {
@@ -81,7 +81,7 @@ public record ReplacementResolver(ResolvedTopology topology, List<String> notes)
         return servers.equals(now.in(site.name())) ? List.of() : servers;
     }
 
-    /** The first replacement of each server of the site, or the second: those of which most run. */
+    /** Returns the generation of a site's replacements of which the most servers are present; empty if none is. */
     private static List<ServerModel> generation(ClusterModel backbone, Site site, Set<ServerName> here) {
         return IntStream.range(0, site.replacements())
                 .mapToObj(n -> backbone.in(site.name()).stream()

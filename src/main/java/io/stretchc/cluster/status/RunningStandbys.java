@@ -10,7 +10,7 @@ import io.stretchc.language.topology.Tag;
 public final class RunningStandbys {
     private RunningStandbys() {}
 
-    /** The topology as if it declared those that run. A server with the same name but other tags is not one of them. */
+    /** Returns the topology as if it declared the running ones. They are matched by name and tags. */
     public static ResolvedTopology addTo(ResolvedTopology topology, ClusterSnapshot seen) {
         return seen.release()
                 .map(version -> topology.withStandbys(new DerivedStandbys(topology, version)

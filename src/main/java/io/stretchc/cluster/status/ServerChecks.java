@@ -44,12 +44,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whether the servers of the topology run, alone, on its release, and with its configuration and tags. */
+/** Checks the servers: their presence, versions, tags, configurations and capacity. */
 final class ServerChecks {
+    /** From this many Raft groups on one server, restarts and elections become slow. */
     private static final int MANY = 1000;
 
     private ServerChecks() {}
 
+    /**
+     * Checks that each declared server responds exactly once, with JetStream enabled, and that no other server does.
+     */
     static void present(CheckContext e, Findings f) {
         MembershipView who = e.who();
         Census census = e.census();
@@ -89,7 +93,9 @@ final class ServerChecks {
         }
     }
 
-    /** The oldest server decides what can be done to a cluster, and the topology was checked for one release only. */
+    /**
+     * Checks the versions. The oldest server limits the cluster, and the topology was validated for one version only.
+     */
     static void versions(CheckContext e, Findings f) {
         ServerVersion declared = e.cluster().version();
         ServerVersion old = e.census().tooOld();
@@ -111,7 +117,7 @@ final class ServerChecks {
         }
     }
 
-    /** Tags decide where streams can be placed, and a reload changes them at once (nats-server 2.10 to 2.15). */
+    /** Checks the tags. They decide where streams can be placed, and a reload changes them at once (2.10 to 2.15). */
     static void tags(CheckContext e, Findings f) {
         for (ServerState server : e.who().answering()) {
             List<String> lacking = e.who().lacking(server);
@@ -134,8 +140,8 @@ final class ServerChecks {
     }
 
     /**
-     * At the limit of a kind of storage, a server stores nothing more there, and does not stand for election in streams that
-     * have it (2.10 to 2.15): where that holds for a majority, all of these stop.
+     * Checks the storage limits. At a limit, a server stores nothing more there, and does not stand for election in
+     * streams with that storage (2.10 to 2.15). A stream stops when that applies to a majority of its members.
      */
     static void storage(CheckContext e, Findings f) {
         for (String storage : ServerState.STORAGES) {
@@ -157,7 +163,7 @@ final class ServerChecks {
         }
     }
 
-    /** All copies of its streams count for the limit of an account, which stores nothing beyond it. */
+    /** Checks the storage limits of accounts, against which every replica of a stream counts. */
     static void accounts(CheckContext e, Findings f) {
         for (AccountSpec account : e.topology().source().access().accounts()) {
             for (String storage : ServerState.STORAGES) {
@@ -180,7 +186,7 @@ final class ServerChecks {
         }
     }
 
-    /** Each replica of a stream or consumer is a group of its own, with a log, and elections after each restart. */
+    /** Warns of servers in very many Raft groups. Each group has its own log, and an election after each restart. */
     static void groups(CheckContext e, Findings f) {
         var groups = new TreeMap<ServerName, Integer>();
         e.now().streams().stream()
@@ -197,7 +203,9 @@ final class ServerChecks {
         }
     }
 
-    /** Tells which servers were started since an earlier snapshot; whether that was meant, only people know. */
+    /**
+     * Warns of slow links and restarts since the baseline snapshot. Only the operator knows whether they were intended.
+     */
     static void since(CheckContext e, Findings f) {
         ClusterSnapshot since = Objects.requireNonNull(e.since());
         List<ServerName> slow = e.who()

@@ -11,20 +11,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server that the topology has or that answers.
+ * The status of a server that is declared or that responded.
  *
- * @param role its role; null if the topology does not have it
- * @param site its site in the topology
- * @param answers whether it answered the census
- * @param cutOff whether it accepts connections but is not reachable through the cluster: it is alive but cut off
- * @param unheard whether it runs but did not tell everything, so that what it has is unknown
- * @param version its release; null if it does not answer, as for its JetStream
- * @param metaMember whether the meta group counts it; null if no server reports the members
- * @param copies number of streams of which it has a copy
- * @param leads number of streams that it leads
- * @param tagsLacking tags of the topology that it lacks
- * @param tagsBeyond tags that it has and the topology does not
- * @param seen the server as it was seen; null if it does not answer
+ * @param role null if the topology does not declare the server
+ * @param answers whether it responded to the ping
+ * @param cutOff whether it accepts connections but is not reachable through the cluster
+ * @param unheard whether it runs but its replicas are unknown
+ * @param version null if it did not respond
+ * @param jetstream null if it did not respond
+ * @param metaMember whether it is a member of the meta group; null if no server reports the members
+ * @param copies the number of stream replicas that it holds
+ * @param leads the number of streams that it leads
+ * @param tagsLacking declared tags that it runs without
+ * @param tagsBeyond undeclared tags that it runs with
+ * @param seen its entry in the snapshot; null if it did not respond
  */
 public record ServerStatus(
         @JsonProperty("name") ServerName name,
@@ -42,24 +42,23 @@ public record ServerStatus(
         @JsonProperty("tags_lacking") List<String> tagsLacking,
         @JsonProperty("tags_beyond") List<String> tagsBeyond,
         @JsonProperty("seen") @Nullable ServerState seen) {
-    /** When it was started, as RFC 3339; null if it does not answer. */
+    /** Returns the start time as RFC 3339; null if the server did not respond. */
     public @Nullable String started() {
         return seen == null ? null : seen.now().started();
     }
 
-    /** The round-trip times to other servers. */
     public List<ServerState.Trip> trips() {
         return seen == null || seen.now().links() == null
                 ? List.of()
                 : seen.now().links().trips();
     }
 
-    /** Returns whether it runs with the tag that keeps replicas away, which the topology does not give it. */
+    /** Returns whether the server runs with {@link Tag#NO_STREAMS} although it is declared without. */
     public boolean evacuated() {
         return tagsBeyond.contains(Tag.NO_STREAMS);
     }
 
-    /** Returns whether its tags differ from those of the topology, other than by an evacuation. */
+    /** Returns whether its tags differ from the declared ones, other than by being drained. */
     public boolean tagsDiffer() {
         return !tagsLacking.isEmpty() || tagsBeyond.stream().anyMatch(t -> !t.equals(Tag.NO_STREAMS));
     }

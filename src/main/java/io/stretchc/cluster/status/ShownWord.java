@@ -4,15 +4,15 @@ import io.stretchc.language.diag.Messages;
 import java.util.regex.Pattern;
 
 /**
- * A word of a command line that a person reads and may copy into a shell. Unlike {@code steps.ShellWord}, which is for
- * commands that a shell executes, it escapes characters that a terminal would act on, and cuts very long words.
+ * Quotes an argument of a command that is displayed for the operator to copy. Unlike the quoting for commands that
+ * stretchc executes, it escapes terminal control characters and truncates very long arguments.
  */
 public final class ShownWord {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=@%+,-]+");
 
     private ShownWord() {}
 
-    /** The word, in quotes where a shell needs them. */
+    /** Returns the argument, quoted if a shell needs that. */
     public static String of(String word) {
         return PLAIN.matcher(word).matches()
                 ? word

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.SiteName;
 
 /**
- * A site.
+ * The status of a site.
  *
- * @param expected number of servers that the topology has in the site
- * @param answering number of these servers that answer
- * @param reserves number of arbiters, stand-ins and replacements that answer in the site
- * @param cutOff number of servers of the site that accept connections but are not reachable through the cluster
- * @param preferred whether the meta leader belongs here while everything is healthy
+ * @param expected the number of regular servers that are declared in the site
+ * @param answering how many of them responded
+ * @param reserves the number of arbiters, stand-ins and replacements that responded in the site
+ * @param cutOff the number of its servers that accept connections but are not reachable through the cluster
+ * @param preferred whether it is the preferred site of the meta leader
  */
 public record SiteStatus(
         @JsonProperty("name") SiteName name,
@@ -19,12 +19,12 @@ public record SiteStatus(
         @JsonProperty("reserves") int reserves,
         @JsonProperty("cut_off") int cutOff,
         @JsonProperty("preferred") boolean preferred) {
-    /** Returns whether the site is alive but cut off: no server answers, but some accept connections. */
+    /** Returns whether no server responds through the cluster, but some accept connections. */
     public boolean apart() {
         return silent() && cutOff > 0;
     }
 
-    /** Returns whether no server of the site answers: it is lost or cut off, which looks the same from outside. */
+    /** Returns whether no server responds. The site is down or partitioned; from outside, both can look alike. */
     public boolean silent() {
         return expected > 0 && answering == 0;
     }

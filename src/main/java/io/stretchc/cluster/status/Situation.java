@@ -7,9 +7,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data from which the state, the headline and the next steps are derived.
+ * The intermediate results from which the state, the headline and the next steps are derived.
  *
- * @param doubled the processes that started last under a name that another one has, and their hosts
+ * @param doubled for each name that several processes use, a description of the process that started last
  */
 record Situation(
         CheckContext evidence,
@@ -31,22 +31,20 @@ record Situation(
         return evidence.now().streams().size();
     }
 
-    /** The number of ordinary servers in the topology. */
     int expected() {
         return evidence.cluster().servers().size();
     }
 
-    /** The number of streams that make the cluster degraded. */
+    /** Counts the streams that make the cluster degraded. */
     long streamsInTrouble() {
         return streamsWith(t -> !t.reason().harmless() && !t.reason().unclear());
     }
 
-    /** The number of streams that are catching up. */
     long catchingUp() {
         return streamsWith(t -> t.reason().passing());
     }
 
-    /** Returns whether there is no problem but those that pass by themselves, or do no harm. */
+    /** Returns whether every problem is transient, harmless or inconclusive. */
     boolean onlyPassing() {
         return troubles.stream().map(Problem::reason).allMatch(r -> r.passing() || r.harmless() || r.unclear());
     }
@@ -59,7 +57,6 @@ record Situation(
         return Problem.streams(troubles, wanted);
     }
 
-    /** The servers that have this problem. */
     List<ServerName> with(ProblemKind reason) {
         return Problem.servers(troubles, reason);
     }

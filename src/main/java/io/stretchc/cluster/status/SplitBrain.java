@@ -37,7 +37,8 @@ public record SplitBrain(
     /**
      * A running server.
      *
-     * @param host null for a standby server, and for one that the topology does not declare; the same for its store
+     * @param host null for a standby server, and for one that the topology does not declare
+     * @param store the store directory; null in the same cases
      */
     public record Server(
             @JsonProperty("name") ServerName name,
@@ -51,7 +52,7 @@ public record SplitBrain(
         }
     }
 
-    /** The impact and its cause, without a final full stop. */
+    /** Returns the impact and its cause, without a final full stop. */
     public String summary() {
         String impact = streams.isEmpty()
                 ? "acknowledged messages can be lost"
@@ -66,7 +67,7 @@ public record SplitBrain(
         return impact + "; servers that were declared lost are running behind a partition: " + names;
     }
 
-    /** What to do before the network is repaired. */
+    /** Returns what the operator must do before the network is repaired. */
     public String advice() {
         List<Side> lost = lostSides();
         String which = lost.isEmpty()
@@ -82,7 +83,7 @@ public record SplitBrain(
                 such a copy. Only then repair the link.""", which);
     }
 
-    /** Why a command does not act on this cluster, and what to do. */
+    /** Returns the message with which a command refuses to act on this cluster. */
     public String refusal() {
         return "Split-brain: " + summary() + ". " + advice();
     }

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells standby servers from regular ones by name and tags. It also recognises the arbiters and stand-ins that a failover
- * derived, which the topology does not declare.
+ * Distinguishes standby servers from regular ones by name and tags. It also recognises the arbiters and stand-ins that
+ * a failover derived, which the topology does not declare.
  */
 record Standbys(ClusterModel cluster) {
-    /** The regular server or replacement that has this name. */
+    /** Finds the regular server or replacement with the given name. */
     Optional<ServerModel> regular(ServerName name) {
         return cluster.all()
                 .filter(s -> !s.role().votesOnly() && s.name().equals(name))

@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a snapshot with the backbone of a topology. */
+/** Builds the {@link ClusterStatus} of a topology's main cluster from the problems that {@link Invariants} finds. */
 public final class StatusReader {
-    /** What the headline and the tables show. */
+    /** Problems that the headline and the tables already show, and that are not repeated as warnings. */
     private static final Set<ProblemKind> SHOWN = EnumSet.of(
             ProblemKind.META_LEADERLESS,
             ProblemKind.SERVER_SILENT,
@@ -34,11 +34,11 @@ public final class StatusReader {
     private StatusReader() {}
 
     /**
-     * Reads the status of a cluster.
+     * Builds the status from a single snapshot.
      *
-     * @param since an earlier snapshot, with which the streams are compared; null for none
-     * @param ending what ends each suggested command: the topology and the options of the login, as they were typed
-     * @param due the steps that come before all others
+     * @param since a baseline snapshot with which to compare the streams; null for none
+     * @param ending the topology and connection options as typed, with which each suggested command ends
+     * @param due the steps that the planner recommends, which come first
      */
     public static ClusterStatus read(
             ResolvedTopology topology,
@@ -49,7 +49,7 @@ public final class StatusReader {
         return read(topology, Survey.of(topology, snapshot), since, ending, due);
     }
 
-    /** Reads the status of a cluster that may be partitioned. In a split-brain, the only next step is to end it. */
+    /** Builds the status of a cluster that may be partitioned. In a split-brain, the only next step is to end it. */
     public static ClusterStatus read(
             ResolvedTopology topology,
             Survey survey,
@@ -99,7 +99,7 @@ public final class StatusReader {
                 split);
     }
 
-    /** A stand-in and its server have other tags, and so tell their hosts. */
+    /** Describes the newest process of each duplicated name. Its host is known if tags show which is the stand-in. */
     private static List<String> doubled(CheckContext e) {
         var all = new ArrayList<String>();
         for (ServerName name : e.census().doubles()) {
@@ -132,14 +132,14 @@ public final class StatusReader {
                 site.name(), expected.size(), (int) answering, (int) reserves, (int) cutOff, site.preferredLeader());
     }
 
-    /** Returns whether a server runs behind a partition, also while a stand-in answers under its name. */
+    /** Returns whether a server runs behind a partition, even while a stand-in responds under its name. */
     private static boolean partitioned(CheckContext e, ServerName name) {
         return e.census().cutOff().contains(name)
                 || (e.census().doubles().contains(name)
                         && e.now().members().stream().anyMatch(s -> s.name().equals(name) && s.greetedOnly()));
     }
 
-    /** The servers of the topology, then those that only run; a stand-in has the name of the server that it replaces. */
+    /** Returns the declared servers, then undeclared ones. A stand-in appears in the row of the server it replaces. */
     private static List<ServerStatus> servers(CheckContext e) {
         Stream<ServerStatus> declared = e.cluster().servers().stream()
                 .sorted(Comparator.comparing(ServerModel::name))
@@ -185,10 +185,7 @@ public final class StatusReader {
         return Stream.concat(faults, gaps).toList();
     }
 
-    /**
-     * Returns whether the tables already show a gap: a server that does not answer, also under the former name of one that
-     * came back under another.
-     */
+    /** Returns whether a gap is about a server that the tables show as unreachable, or that has been replaced. */
     private static boolean tableTells(CheckContext e, Gap gap) {
         Stream<ServerName> former = e.topology().source().sites().stream()
                 .flatMap(s -> s.servers().stream())

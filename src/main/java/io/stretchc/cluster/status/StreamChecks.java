@@ -32,6 +32,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.diag.Messages;
@@ -44,17 +45,17 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Whether streams are there, have a leader, and have all their replicas. */
+/** Checks that streams exist, have a leader and all their replicas, and are within their limits. */
 final class StreamChecks {
-    /** The part of a limit from which on it is nearly reached. */
+    /** The fraction of a limit from which it counts as nearly reached. */
     private static final double NEARLY = 0.9;
 
-    /** A smaller limit of consumers is one that each of them has a place in. */
+    /** A {@code max_consumers} below this is usually meant to be reached, and is not checked. */
     private static final int MANY = 10;
 
     private StreamChecks() {}
 
-    /** Finds declared streams that no server reports. */
+    /** Checks that every declared stream is in the snapshot. */
     static void declared(CheckContext e, Findings f) {
         int silent = e.who().silent().size();
         for (StreamSpec spec : e.declared().all()) {
@@ -75,28 +76,32 @@ final class StreamChecks {
         }
     }
 
-    /** Returns whether enough of a stream is seen to judge it; otherwise, says what is missing. */
-    static boolean seen(CheckContext e, StreamState stream, Findings f) {
+    /** Returns whether enough of a stream was observed for the other checks to run. */
+    static boolean isObserved(CheckContext e, StreamState stream) {
+        return !mayHaveUnobservedLeader(e, stream) && stream.members().stream().anyMatch(e.who()::alive);
+    }
+
+    private static boolean mayHaveUnobservedLeader(CheckContext e, StreamState stream) {
+        return stream.now().leader() == null
+                && !e.who().unheard(stream.members()).isEmpty();
+    }
+
+    /** Reports the most likely reason why a stream was not observed. */
+    static void reportUnobserved(CheckContext e, StreamState stream, Findings f) {
         List<Member> members = stream.members();
-        List<ServerName> unheard = e.who().unheard(members);
-        if (!unheard.isEmpty() && stream.now().leader() == null) {
-            f.stream(IV201, NOT_HEARD, stream.account(), stream.name(), unheard, text("""
-                    %s can have a copy and lead the stream, but [has not told its|have not told their]
-                    streams.""", unheard));
-            return false;
-        }
-        if (members.stream().anyMatch(e.who()::alive)) {
-            return true;
-        }
         String refused = stream.now().refused();
-        List<ServerName> off = e.now().switchedOff().stream()
-                .filter(n -> members.isEmpty() || members.stream().anyMatch(m -> m.is(n)))
-                .toList();
-        boolean foreign = members.isEmpty()
+        List<ServerName> off = possibleHolders(e.now().switchedOff(), members);
+        List<ServerName> partitioned = possibleHolders(e.census().cutOff(), members);
+        boolean mayBelongToConnectedCluster = members.isEmpty()
                 && e.cluster().gateway() != null
                 && e.declared().of(stream).isEmpty()
                 && e.now().meta().members().stream().anyMatch(m -> !e.who().known(m.peer()));
-        if (refused == null && foreign) {
+        if (mayHaveUnobservedLeader(e, stream)) {
+            List<ServerName> unobserved = e.who().unheard(members);
+            f.stream(IV201, NOT_HEARD, stream.account(), stream.name(), unobserved, text("""
+                    %s can have a copy and lead the stream, but [has not told its|have not told their]
+                    streams.""", unobserved));
+        } else if (refused == null && mayBelongToConnectedCluster) {
             f.stream(IV201, NOT_HEARD, stream, members, """
                     The topology does not declare the stream, and no server of this cluster has a copy: it may belong to
                     a connected cluster that does not answer.""");
@@ -108,11 +113,10 @@ final class StreamChecks {
             String where = off.size() == 1 && e.who().silent().isEmpty() ? "its copy is" : "a copy can be";
             f.stream(IV201, OUT_OF_REACH, stream.account(), stream.name(), off, text("""
                     No other server has a copy: %s on %s, [whose|each of whose] JetStream is off.""", where, off));
-        } else if (!cutOff(e, members).isEmpty()) {
-            List<ServerName> there = cutOff(e, members);
-            f.stream(IV201, OUT_OF_REACH, stream.account(), stream.name(), there, text("""
+        } else if (!partitioned.isEmpty()) {
+            f.stream(IV201, OUT_OF_REACH, stream.account(), stream.name(), partitioned, text("""
                     %s [runs, but is|run, but are] cut off from this side: [it|they] can have a copy, and serve clients
-                    there.""", there));
+                    there.""", partitioned));
         } else if (members.isEmpty()) {
             f.stream(IV201, NO_COPY, stream, members, """
                     The meta group knows the stream, but no server that answers has a copy.""");
@@ -120,17 +124,18 @@ final class StreamChecks {
             f.stream(IV204, NO_COPY, stream, members, """
                     The meta group knows the stream, but none of its members answers: %s.""", members);
         }
-        return false;
     }
 
-    /** The servers that run, cannot be reached through the cluster, and can have a copy. */
-    private static List<ServerName> cutOff(CheckContext e, List<Member> members) {
-        return e.census().cutOff().stream()
-                .filter(n -> members.isEmpty() || members.stream().anyMatch(m -> m.is(n)))
+    /** Returns those of the servers that are members of a group; all of them if its members are unknown. */
+    private static List<ServerName> possibleHolders(List<ServerName> servers, List<Member> members) {
+        return servers.stream()
+                .filter(name -> members.isEmpty() || members.stream().anyMatch(m -> m.is(name)))
                 .toList();
     }
 
-    /** The servers that run an older release than others: most likely, they went back to it. */
+    /**
+     * Returns a sentence about the servers on the oldest version, which were probably downgraded; empty if all agree.
+     */
     private static String older(MembershipView who) {
         TreeMap<ServerVersion, List<ServerName>> all = who.answering().stream()
                 .collect(groupingBy(ServerState::version, TreeMap::new, mapping(ServerState::name, toList())));
@@ -138,26 +143,25 @@ final class StreamChecks {
                 %s [runs|run] nats-server %s, older than the others.""", all.firstEntry().getValue(), all.firstKey());
     }
 
-    /** A stream without a leader accepts and delivers nothing, and nobody knows which of its replicas are current. */
-    static void led(CheckContext e, StreamState stream, Findings f) {
+    static void checkListed(CheckContext e, StreamState stream, Findings f) {
         if (Boolean.FALSE.equals(stream.now().listed())) {
-            f.stream(IV201, NOT_LISTED, stream, stream.members(), """
-                    Copies exist, but the meta leader does not list the stream.""");
+            f.stream(
+                    IV201,
+                    NOT_LISTED,
+                    stream,
+                    stream.members(),
+                    "Copies exist, but the meta leader does not list the stream.");
         }
+    }
+
+    /** Checks for a leader. Without one, a stream accepts and delivers nothing, and replica states are unknown. */
+    static void led(CheckContext e, StreamState stream, Findings f) {
         if (stream.now().leader() != null) {
             return;
         }
         List<Member> alive = stream.members().stream().filter(e.who()::alive).toList();
-        List<Member> full =
-                e.who().on(alive, s -> s.now().usage().full(stream.config().storage()));
         int members = stream.members().size();
-        List<ServerName> apart = cutOff(e, stream.members());
-        String why = !e.who().quorate(stream)
-                ? Quorum.of(members) + " are needed."
-                        + (apart.isEmpty() ? "" : " " + text("%s [is|are] cut off, and can serve it there.", apart))
-                : full.isEmpty() ? "which is enough; an election takes up to 20 s." : text("""
-                                which is enough, but the storage of %s is full, and a server with full storage leads no
-                                stream.""", full);
+        String why = explainMissingLeader(e, stream);
         String answer = alive.size() == 1 ? "answers" : "answer";
         String copies = stream.now().copies().stream()
                 .map(c -> Messages.of(c.server()) + " with " + Messages.count(c.messages(), "message"))
@@ -172,34 +176,67 @@ final class StreamChecks {
         }
     }
 
-    /** More members than replicas mean that a move is under way or stuck; fewer, that no server was found for the rest. */
+    private static String explainMissingLeader(CheckContext e, StreamState stream) {
+        if (!e.who().quorate(stream)) {
+            List<ServerName> partitioned = possibleHolders(e.census().cutOff(), stream.members());
+            String needed = Quorum.of(stream.members().size()) + " are needed.";
+            return partitioned.isEmpty()
+                    ? needed
+                    : needed + " " + text("%s [is|are] cut off, and can serve it there.", partitioned);
+        }
+        List<Member> full = withFullStorage(e, stream, stream.members());
+        if (full.isEmpty()) {
+            return "which is enough; an election takes up to 20 s.";
+        }
+        return text(
+                "which is enough, but the storage of %s is full, and a server with full storage leads no stream.",
+                full);
+    }
+
+    private static List<Member> withFullStorage(CheckContext e, StreamState stream, List<Member> members) {
+        return e.who()
+                .on(members, server -> server.now().usage().full(stream.config().storage()));
+    }
+
+    /** Checks the number of members. Too many mean a move in progress; too few, that no server was found for the rest. */
     static void whole(CheckContext e, StreamState stream, Findings f) {
         List<Member> members = stream.members();
         int wanted = stream.config().replicas();
         int has = members.size();
         if (has < wanted) {
-            boolean few = e.who().able(stream) < wanted - has;
-            String more = few
-                    ? " Too few other servers with its tags answer."
-                    : stream.now().changing() == null
-                            ? ""
-                            : " Its leader says: " + Messages.of(stream.now().changing()) + ".";
-            ProblemKind kind = few ? TOO_FEW_SERVERS : REPLICAS_MISSING;
-            f.stream(IV202, kind, stream, members, """
-                    The stream has %s of %s replicas: %s.%s""", has, wanted, members, more);
+            ProblemKind kind = REPLICAS_MISSING;
+            String cause = "";
+            if (e.who().able(stream) < wanted - has) {
+                kind = TOO_FEW_SERVERS;
+                cause = " Too few other servers with its tags answer.";
+            } else if (stream.now().changing() != null) {
+                cause = " Its leader says: " + Messages.of(stream.now().changing()) + ".";
+            }
+            f.stream(
+                    IV202,
+                    kind,
+                    stream,
+                    members,
+                    "The stream has %s of %s replicas: %s.%s",
+                    has,
+                    wanted,
+                    members,
+                    cause);
         } else if (has > wanted) {
             f.stream(IV202, stream.now().leader() == null ? NO_LEADER : CATCHING_UP, stream, members, """
                     The stream is being moved: it has %s members for %s [replica|replicas].""", has, wanted);
         }
-        List<Member> former = members.stream().filter(e.who()::gone).toList();
+    }
+
+    static void checkFormerMembers(CheckContext e, StreamState stream, Findings f) {
+        List<Member> former = stream.members().stream().filter(e.who()::gone).toList();
         if (!former.isEmpty()) {
             f.stream(IV105, FORMER_MEMBER, stream, former, """
                     The stream counts former members: %s.""", former);
         }
     }
 
-    /** Replicas of a stream with a leader: those that are silent, and those that do not keep up. */
-    static void current(CheckContext e, StreamState stream, Findings f) {
+    static void checkUnreachableReplicas(CheckContext e, StreamState stream, Findings f) {
         if (stream.now().leader() == null) {
             return;
         }
@@ -218,7 +255,7 @@ final class StreamChecks {
                     : (left - Quorum.of(has)) + " more may fail.";
             f.stream(IV203, REPLICA_SILENT, stream, silent, """
                     %s; %s of %s replicas are left, %s""", which, left, has, rest);
-            // members that came back empty never heard of the others; a stream that is new has
+            // Members that restarted empty never heard from the unreachable ones; those of a new stream have.
             if (stream.now().copies().stream().allMatch(c -> c.lastSequence() == 0)
                     && silent.stream().allMatch(m -> m.now().active().isZero())) {
                 f.stream(IV203, REST_SILENT, stream, silent, """
@@ -226,11 +263,15 @@ final class StreamChecks {
                         servers that come back empty elect a leader and begin anew.""", silent);
             }
         }
-        List<Member> behind = stream.ahead().isEmpty()
-                ? stream.members().stream().filter(e.who()::lags).toList()
-                : List.of();
-        List<Member> full =
-                e.who().on(behind, s -> s.now().usage().full(stream.config().storage()));
+    }
+
+    static void checkLaggingReplicas(CheckContext e, StreamState stream, Findings f) {
+        // A leader that is behind a follower is reported elsewhere, and its view of the followers is meaningless.
+        if (stream.now().leader() == null || stream.ahead().isPresent()) {
+            return;
+        }
+        List<Member> behind = stream.members().stream().filter(e.who()::lags).toList();
+        List<Member> full = withFullStorage(e, stream, behind);
         List<Member> stuck = behind.stream()
                 .filter(m -> e.before(stream).filter(b -> still(b, stream, m)).isPresent())
                 .toList();
@@ -246,7 +287,7 @@ final class StreamChecks {
         }
     }
 
-    /** Returns whether a member was behind at an earlier look, and has not moved since. */
+    /** Returns whether a member was behind in the baseline snapshot, and has received nothing since. */
     private static boolean still(StreamState before, StreamState now, Member member) {
         return before.members().stream().anyMatch(m -> m.peer().equals(member.peer()) && !m.keepsUp())
                 && before.copy(member.name())
@@ -261,38 +302,51 @@ final class StreamChecks {
                 .collect(Collectors.joining(", ", "", "."));
     }
 
-    /** A stream that discards new messages refuses them at its limit. */
+    /** Checks the limits at which a stream rejects consumers or, with {@code discard: new}, messages. */
     static void limits(CheckContext e, StreamState stream, Findings f) {
-        if (stream.config().limit("max_consumers") >= MANY) {
-            limit(stream, stream.consumers().size(), "max_consumers", """
-                    , and refuses further consumers. Raise the limit, or delete consumers that nobody uses.""", f);
+        ParsedStreamConfig config = stream.config().parsed();
+        if (config.maxConsumers() >= MANY) {
+            String refusesConsumers =
+                    ", and refuses further consumers. Raise the limit, or delete consumers that nobody uses.";
+            checkLimit(stream, "max_consumers", stream.consumers().size(), config.maxConsumers(), refusesConsumers, f);
         }
-        StreamState.Copy copy = stream.copy(stream.now().leader()).orElse(null);
-        if (copy != null && stream.config().json().contains("\"discard\":\"new\"")) {
-            String refuses =
+        StreamState.Copy replica = stream.copy(stream.now().leader()).orElse(null);
+        if (replica != null && config.discardsNew()) {
+            String refusesMessages =
                     ", and refuses messages at this limit (`discard: new`). Raise the limit, or remove messages.";
-            limit(stream, copy.messages(), "max_msgs", refuses, f);
-            limit(stream, copy.bytes(), "max_bytes", refuses, f);
+            checkLimit(stream, "max_msgs", replica.messages(), config.maxMessages(), refusesMessages, f);
+            checkLimit(stream, "max_bytes", replica.bytes(), config.maxBytes(), refusesMessages, f);
         }
     }
 
-    private static void limit(StreamState stream, long has, String name, String then, Findings f) {
-        long most = stream.config().limit(name);
-        if (most > 0 && has >= most * NEARLY) {
-            f.stream(IV405, LIMIT_NEAR, stream, List.of(), """
-                    The stream has used %s of `%s` %s%s""", has, name, most, then);
+    private static void checkLimit(
+            StreamState stream, String setting, long used, long limit, String impact, Findings f) {
+        if (limit > 0 && used >= limit * NEARLY) {
+            f.stream(
+                    IV405,
+                    LIMIT_NEAR,
+                    stream,
+                    List.of(),
+                    "The stream has used %s of `%s` %s%s",
+                    used,
+                    setting,
+                    limit,
+                    impact);
         }
     }
 
-    /** Servers of an older release keep what they cannot serve, as after a return to that release. */
-    static void served(CheckContext e, StreamState stream, Findings f) {
-        served(e, stream, "The stream", stream.config().json(), stream.members(), f);
+    /**
+     * Checks that each member's version supports the stream and its consumers. If not, it keeps but does not serve
+     * them.
+     */
+    static void checkApiLevels(CheckContext e, StreamState stream, Findings f) {
+        checkApiLevel(e, stream, "The stream", stream.config().json(), stream.members(), f);
         for (ConsumerState c : stream.consumers()) {
-            served(e, stream, "The consumer " + Messages.of(c.name()), c.json(), c.members(), f);
+            checkApiLevel(e, stream, "The consumer " + Messages.of(c.name()), c.json(), c.members(), f);
         }
     }
 
-    private static void served(
+    private static void checkApiLevel(
             CheckContext e, StreamState stream, String what, String json, List<Member> members, Findings f) {
         int level = ApiLevel.neededBy(json);
         List<Member> old = e.who().on(members, s -> !ApiLevel.has(s.version(), level));

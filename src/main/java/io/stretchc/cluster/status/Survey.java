@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Every part of a cluster that this machine reaches, whether or not the parts reach each other.
+ * All partitions of a cluster that this machine can reach, whether or not they reach each other.
  *
  * @param partitions never empty; the first is that of the server to which the command connected
  * @param unqueried servers outside these partitions that accept connections, but could not be queried
@@ -23,12 +23,11 @@ public record Survey(ResolvedTopology topology, List<Partition> partitions, List
      */
     public record Unqueried(ServerName name, String reason) {}
 
-    /** The survey of a single observation. */
+    /** Creates the survey of a single snapshot. */
     public static Survey of(ResolvedTopology topology, ClusterSnapshot snapshot) {
         return new Survey(topology, List.of(new Partition(snapshot)), List.of());
     }
 
-    /** The split-brain, if the partitions have diverged. */
     public Optional<SplitBrain> splitBrain() {
         return comparison().splitBrain();
     }
@@ -55,7 +54,7 @@ public record Survey(ResolvedTopology topology, List<Partition> partitions, List
         return main.with(List.copyOf(byId.values()), main.meta(), main.streams());
     }
 
-    /** Says that a split-brain cannot be ruled out; empty if every running server was queried. */
+    /** Returns a warning that split-brain cannot be ruled out; empty if every running server was queried. */
     public Optional<String> caveat() {
         if (unqueried.isEmpty()) {
             return Optional.empty();

@@ -1,3 +1,32 @@
-/** The state of a live cluster compared with its topology, and the next steps: values in, values out. */
+/**
+ * Health checks: compares a snapshot of a cluster with its topology. Everything here is a pure function of those two.
+ *
+ * <h2>From a snapshot to findings</h2>
+ *
+ * <ol>
+ *   <li>A {@link CheckContext} bundles the topology, the snapshot and optional earlier snapshots. Its {@link
+ *       MembershipView} decides which servers are reachable, lagging or removed.
+ *   <li>{@link Invariants}, the entry point, runs every check. Checks are static methods, grouped by subject in the
+ *       classes named {@code *Checks}. A check reports only what is wrong, to a {@link Findings} collector.
+ *   <li>{@code stretchc verify} and the end of each plan ({@link Expectation}) read the results as {@link Finding}s.
+ *       {@code stretchc status} and the metrics read them as {@link Problem}s, from which {@link StatusReader} derives
+ *       the {@link ClusterState}, a headline and the {@link NextStep}s.
+ * </ol>
+ *
+ * <h2>Invariants and problem kinds</h2>
+ *
+ * <p>A check normally reports one defect under two names. The {@link Invariant} is the rule that is violated, such as
+ * IV203, "All replicas are current"; every invariant gets a {@link Verdict}, even if nothing is wrong. The {@link
+ * ProblemKind} is the symptom, such as {@link ProblemKind#CATCHING_UP} or {@link ProblemKind#NO_ROOM}, and decides
+ * whether the cluster counts as degraded. The relation is many-to-many, and is stated where a check reports. A warning
+ * has a kind but no invariant, so it cannot fail {@code verify}. A consequence of another problem has an invariant but
+ * no kind, so {@code status} does not repeat it. {@link Invariants} explains how to add a check.
+ *
+ * <h2>Partitions</h2>
+ *
+ * <p>A {@link Survey} has one snapshot for each {@link Partition} that this machine can reach. {@link
+ * PartitionComparison} detects a {@link SplitBrain} in it, and {@link BootCheck} decides from it whether a stopped server
+ * may start. Neither is one of the checks above.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.cluster.status;

@@ -1,0 +1,11 @@
+package io.stretchc.cluster.observe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.snapshot.ServerState;
+
+/**
+ * A server together with its view of the meta group.
+ *
+ * @param meta the {@code meta_cluster} of its JSZ reply; a missing node if there was none
+ */
+record Seen(ServerState state, JsonNode meta) {}

@@ -1,0 +1,94 @@
+package io.stretchc.cluster.observe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.ServerState.JetStream;
+import io.stretchc.cluster.snapshot.ServerState.Links;
+import io.stretchc.cluster.snapshot.ServerState.MetaLog;
+import io.stretchc.cluster.snapshot.ServerState.Usage;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The monitoring replies of one server. Those that were not requested or did not arrive are missing nodes.
+ *
+ * @param identity the server as its reply to the ping describes it
+ * @param hasAllStreams whether all pages of the JSZ reply were read
+ * @param jsz the first page of the JSZ reply
+ * @param varz the data of the VARZ reply
+ * @param accounts the server's accounts, and whether each has JetStream
+ * @param leafNodes the names of the connected leaf nodes; null if unknown
+ * @param routes the routes of the ROUTEZ reply
+ */
+record ServerReplies(
+        ServerState identity,
+        boolean hasAllStreams,
+        JsonNode jsz,
+        JsonNode varz,
+        SortedMap<String, Boolean> accounts,
+        @Nullable List<String> leafNodes,
+        JsonNode routes,
+        @Nullable MetaLog metaLog) {
+    private static final JsonNode MISSING = MissingNode.getInstance();
+
+    static ServerReplies fromArchive(ServerState identity, JsonNode jsz, JsonNode varz) {
+        return new ServerReplies(identity, !jsz.isMissingNode(), jsz, varz, new TreeMap<>(), null, MISSING, null);
+    }
+
+    /** For a server whose streams could not be read. */
+    static ServerReplies withoutStreams(ServerState identity, JsonNode jsz) {
+        return new ServerReplies(
+                identity, /* hasAllStreams= */ false, jsz, MISSING, new TreeMap<>(), null, MISSING, null);
+    }
+
+    Seen toReport() {
+        JsonNode data = jsz.path("data");
+        JsonNode meta = data.path("meta_cluster");
+        var usage = new Usage(
+                data.path("storage").asLong(),
+                data.path("memory").asLong(),
+                data.path("config").path("max_storage").asLong(),
+                data.path("config").path("max_memory").asLong());
+        var now = new ServerState.Now(
+                identity.now().id(),
+                identity.now().started(),
+                varz.path("config_digest").textValue(),
+                varz.path("config_load_time").textValue(),
+                meta.isMissingNode() ? null : GroupReader.view(meta, metaLog),
+                usage,
+                ReportedSettings.of(varz, accounts),
+                links());
+        return new Seen(identity.with(jetStreamState(), now), meta);
+    }
+
+    private JetStream jetStreamState() {
+        if (!hasAllStreams || jsz.has("error")) {
+            return JetStream.UNKNOWN;
+        }
+        return jsz.path("data").path("disabled").asBoolean() ? JetStream.DISABLED : JetStream.ENABLED;
+    }
+
+    private @Nullable Links links() {
+        Links pinged = identity.now().links();
+        if (pinged == null) {
+            return null;
+        }
+        List<String> expiries = varz.findValuesAsText("tls_cert_not_after");
+        String firstExpiry = expiries.isEmpty() ? null : Collections.min(expiries);
+        JsonNode slowConsumers = varz.path("slow_consumer_stats");
+        long slowLinks = slowConsumers.path("routes").asLong()
+                + slowConsumers.path("gateways").asLong();
+        return new Links(
+                pinged.at(),
+                pinged.routes(),
+                pinged.gateways(),
+                leafNodes,
+                firstExpiry,
+                slowLinks,
+                ServerAnswer.trips(routes));
+    }
+}
