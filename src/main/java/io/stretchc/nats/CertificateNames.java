@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The host names and IP addresses for which a certificate is. Its common name does not count, as with the {@code nats} CLI. */
+/** The subject alternative names of a certificate. The common name is ignored, as by the {@code nats} CLI. */
 record CertificateNames(List<String> hosts, List<String> addresses) {
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
     private static final int HOST = 2;
@@ -36,14 +36,14 @@ record CertificateNames(List<String> hosts, List<String> addresses) {
                         .toList();
     }
 
-    /** Returns whether the certificate is for a host, given by its name or IP address. */
+    /** Returns whether the certificate is valid for a host name or IP address. */
     boolean include(String host) {
         return ADDRESS.matcher(host).matches()
                 ? addresses.stream().anyMatch(a -> address(a).equals(address(host)))
                 : hosts.stream().anyMatch(h -> matches(h, host));
     }
 
-    /** An asterisk stands for the whole first part of a name. */
+    /** Matches a host name. A wildcard stands for exactly the first label. */
     private static boolean matches(String pattern, String host) {
         String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
         String known = pattern.toLowerCase(Locale.ROOT);
@@ -60,7 +60,7 @@ record CertificateNames(List<String> hosts, List<String> addresses) {
         }
     }
 
-    /** Why a server with this certificate is none of these, and what to do, as the end of a sentence. */
+    /** Explains that the certificate matches none of the expected names, with a remedy, as the end of a sentence. */
     String refusal(List<String> wanted) {
         String not = "not for " + Messages.all(wanted);
         if (hosts.isEmpty() && addresses.isEmpty()) {

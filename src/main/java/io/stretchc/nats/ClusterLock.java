@@ -34,7 +34,7 @@ import java.util.concurrent.TimeoutException;
  * </ol>
  */
 public final class ClusterLock implements AutoCloseable {
-    /** The timeouts of successive requests. An answer can be lost while a server restarts or another run exits. */
+    /** The timeouts of successive requests. A reply can be lost while a server restarts or another run exits. */
     private static final List<Duration> TIMEOUTS =
             List.of(Duration.ofSeconds(2), Duration.ofSeconds(4), Duration.ofSeconds(8));
 
@@ -67,7 +67,7 @@ public final class ClusterLock implements AutoCloseable {
                     .put("since", since));
         }
 
-        /** Reads an answer. Older versions of stretchc answer with a plain description. */
+        /** Parses a reply. Older versions of stretchc reply with a plain description. */
         private static Holder parse(String answer) {
             JsonNode tree = JsonText.tree(answer);
             return new Holder(
@@ -99,7 +99,7 @@ public final class ClusterLock implements AutoCloseable {
         return new ClusterLock(JnatsQuery.connectWithoutEcho(system, greetings), subject(cluster), self);
     }
 
-    /** The subject of a cluster's lock. A cluster name need not be a valid token, so the subject has its hash. */
+    /** Returns the subject of a cluster's lock. A cluster name need not be a valid token, so it is hashed. */
     public static String subject(String cluster) {
         return "STRETCHC.APPLY." + new ServerName(cluster).peerId();
     }
@@ -165,7 +165,7 @@ public final class ClusterLock implements AutoCloseable {
         return state instanceof State.HeldBy other && Holder.BY_START.compare(self, other.holder()) < 0;
     }
 
-    /** A server reports a permission violation as an error of the connection, which does nothing but hold the lock. */
+    /** A server reports a permission violation as an error of the connection, which is used only for the lock. */
     private boolean hasServerError() {
         String error = query.connection().getLastError();
         return error != null && !error.isEmpty();

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -22,7 +23,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/** Opens connections with logins. */
+/** Opens NATS connections, and turns the library's failures into messages that name the cause and a remedy. */
 public final class Connector {
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
@@ -37,17 +38,17 @@ public final class Connector {
     private Connector() {}
 
     /**
-     * Connects to the first server of the login that accepts the connection, and then keeps the servers that it
-     * reports. Servers that send a greeting are tried first, and their greeting decides on TLS, as with the {@code
+     * Connects to the first server that accepts the connection, and may later reconnect to any that the cluster
+     * announces. Servers that sent a greeting are tried first, and the greeting decides on TLS, as with the {@code
      * nats} CLI.
      *
-     * @param more adds options
+     * @param more sets further options
      */
     public static Connection connect(Login login, UnaryOperator<Options.Builder> more) throws QueryFault {
         return connect(login, Greetings.at(login.urls()), more);
     }
 
-    /** Connects with greetings that another login has asked for already. */
+    /** Connects, reusing greetings that were already collected for the same addresses. */
     static Connection connect(Login login, Greetings greetings, UnaryOperator<Options.Builder> more) throws QueryFault {
         List<Greeting> heard = heard(login, greetings);
         if (heard.isEmpty()) {
@@ -61,7 +62,7 @@ public final class Connector {
             try {
                 return watch.outcome.get();
             } catch (InterruptedException e) {
-                watch.outcome.cancel(false); // a connection that is made after all is closed
+                watch.outcome.cancel(false); // a connection that is established later is closed
                 throw Threads.interrupted(QueryFault.unreachable("Interrupted while connecting."));
             } catch (ExecutionException e) {
                 boolean rejected = e.getCause() instanceof AuthenticationException || watch.refused();
@@ -90,7 +91,9 @@ public final class Connector {
         }
     }
 
-    /** The servers to connect to: those that greeted or, where TLS comes first, accepted a connection and wait for it. */
+    /**
+     * Returns the servers that sent a greeting or, with TLS-first, that accepted a connection and await the handshake.
+     */
     private static List<Greeting> heard(Login login, Greetings greetings) {
         List<Greeting> heard =
                 greetings.soon().stream().filter(g -> g.info() != null).toList();
@@ -99,7 +102,7 @@ public final class Connector {
     }
 
     /**
-     * Runs in a thread of its own: after one server has refused the credentials, the library tries other servers for
+     * Runs in its own thread, so that a rejection is reported at once: the library goes on to try other servers for
      * seconds.
      */
     private static void attempt(Options options, Watch watch) {
@@ -115,7 +118,7 @@ public final class Connector {
         }
     }
 
-    /** Returns whether the login asks for TLS, by its settings or by an address. */
+    /** Returns whether TLS is requested, by a setting or by the scheme of an address. */
     private static boolean wantsTls(Login login) throws CredentialsException {
         boolean wants = login.tls().wanted();
         for (String url : login.urls()) {
@@ -124,7 +127,7 @@ public final class Connector {
         return wants;
     }
 
-    /** Finds a reason why a login cannot work before it is tried. */
+    /** Rejects TLS settings that the greetings show cannot work. */
     private static void check(Login login, List<Greeting> heard) throws QueryFault, CredentialsException {
         boolean offered =
                 heard.stream().map(Greeting::info).anyMatch(i -> i == null || i.isTLSRequired() || i.isTLSAvailable());
@@ -182,8 +185,9 @@ public final class Connector {
 
     private static QueryFault silent(Login login, List<Greeting> greetings) {
         String reasons = greetings.stream().map(Greeting::silence).distinct().collect(Collectors.joining("; "));
-        boolean stranger = reasons.contains(Greeting.STRANGER) || reasons.contains(Greeting.QUIET);
-        String advice = stranger
+        boolean mayBeWrongPort =
+                greetings.stream().anyMatch(g -> g.hangs() || g.failure() == Greeting.Failure.NOT_NATS);
+        String advice = mayBeWrongPort
                 ? "Check that this is the client port: monitoring, routes and leaf nodes use other ports."
                 : "Check that the server runs and that this machine can reach it, or name another one with --server.";
         return QueryFault.unreachable("No server can be reached at " + login.place() + ": "
@@ -222,6 +226,7 @@ public final class Connector {
                 return outdated(fault);
             }
         }
+        // The JDK reports trust failures and TLS alerts only in the text of its exceptions.
         String text = (e + " " + e.getCause()).toLowerCase(Locale.ROOT);
         if (text.contains("pkix") || text.contains("trust")) {
             return login.tls().ca() == null
@@ -239,20 +244,29 @@ public final class Connector {
         return "the two sides agree on no protocol version and cipher";
     }
 
-    /** Which certificate is not valid now, and since or until when. */
-    private static String outdated(CertPathValidatorException fault) {
-        boolean expired = fault.getReason() == BasicReason.EXPIRED;
-        String whose = fault.getIndex() > 0 ? "the certificate of its authority" : "its certificate";
-        String when = fault.getCertPath() != null
-                        && fault.getIndex() >= 0
-                        && fault.getCertPath().getCertificates().get(fault.getIndex()) instanceof X509Certificate theirs
-                ? " " + (expired ? theirs.getNotAfter() : theirs.getNotBefore()).toInstant()
-                : "";
-        return expired
-                ? whose + " has expired" + (when.isEmpty() ? "" : ", at" + when)
-                        + ". Give the servers new certificates and reload them"
-                : whose + " is not valid yet" + (when.isEmpty() ? "" : ", only from" + when)
-                        + ". Check the clocks of this machine and of the server";
+    /** Describes a certificate that has expired or is not valid yet. */
+    private static String outdated(CertPathValidatorException failure) {
+        String subject = failure.getIndex() > 0 ? "the certificate of its authority" : "its certificate";
+        Optional<X509Certificate> certificate = findRejectedCertificate(failure);
+        if (failure.getReason() == BasicReason.EXPIRED) {
+            String when =
+                    certificate.map(c -> ", at " + c.getNotAfter().toInstant()).orElse("");
+            return subject + " has expired" + when + ". Give the servers new certificates and reload them";
+        }
+        String when = certificate
+                .map(c -> ", only from " + c.getNotBefore().toInstant())
+                .orElse("");
+        return subject + " is not valid yet" + when + ". Check the clocks of this machine and of the server";
+    }
+
+    private static Optional<X509Certificate> findRejectedCertificate(CertPathValidatorException failure) {
+        if (failure.getCertPath() != null
+                && failure.getIndex() >= 0
+                && failure.getCertPath().getCertificates().get(failure.getIndex())
+                        instanceof X509Certificate certificate) {
+            return Optional.of(certificate);
+        }
+        return Optional.empty();
     }
 
     private static String place(List<Greeting> heard) {

@@ -16,13 +16,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Contexts of the {@code nats} CLI: {@code nats/context/NAME.json} below {@code XDG_CONFIG_HOME}, otherwise below
+ * Reads contexts of the {@code nats} CLI: {@code nats/context/NAME.json} below {@code XDG_CONFIG_HOME}, otherwise below
  * {@code ~/.config}. The file {@code nats/context.txt} names the selected one.
  */
 public record Contexts(Map<String, String> environment) {
     private static final List<String> NOT_HERE = List.of("socks_proxy", "nsc", "windows_cert_store");
 
-    /** The name of the selected context. */
+    /** Returns the name of the selected context. */
     public Optional<String> selected() {
         Path file = home().map(h -> h.resolve("context.txt")).orElse(null);
         try {
@@ -35,22 +35,22 @@ public record Contexts(Map<String, String> environment) {
         }
     }
 
-    /** The login of a context, given by name or by the path of a {@code .json} file. */
+    /** Loads a context by name, or by the path of a {@code .json} file. */
     public Login load(String name) throws CredentialsException {
         return load(name, null);
     }
 
     /**
-     * The login of a context.
+     * Loads a context by name or path.
      *
-     * @param password replaces that of the context, if its user has one; null to keep it
+     * @param password replaces the password of the context's user; null to keep it
      */
     public Login load(String name, @Nullable String password) throws CredentialsException {
         String file = file(name);
         return login(name, TextFile.read("context file", file), password);
     }
 
-    /** The login of a context that is in no file. */
+    /** Parses the JSON of a context that is not stored in a file. */
     public Login of(String name, String context) throws CredentialsException {
         return login(name, context, null);
     }
@@ -73,7 +73,8 @@ public record Contexts(Map<String, String> environment) {
         boolean first = context.path("tls_first").asBoolean();
         var tls = new TlsFiles(
                 path(fields, context, "ca"), path(fields, context, "cert"), path(fields, context, "key"), null, first);
-        String api = !prefix.isEmpty() ? prefix : domain.isEmpty() ? Login.JETSTREAM : "$JS." + domain + ".API";
+        String defaultPrefix = domain.isEmpty() ? Login.JETSTREAM : "$JS." + domain + ".API";
+        String api = prefix.isEmpty() ? defaultPrefix : prefix;
         return new Login(addresses, credentials, tls, inbox.isEmpty() ? null : inbox, api);
     }
 
@@ -114,7 +115,7 @@ public record Contexts(Map<String, String> environment) {
         return Directories.of(environment, "XDG_CONFIG_HOME", ".config").map(d -> d.resolve("nats"));
     }
 
-    /** The credentials in options, which are read like the fields of a context; the names are those of the fields. */
+    /** Reads credentials from command-line options, keyed and interpreted like the fields of a context. */
     public Credentials credentials(Map<String, String> options) throws CredentialsException {
         return new References("The login of the options", environment).credentials(f -> options.getOrDefault(f, ""));
     }

@@ -8,14 +8,14 @@ import java.util.Base64;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The identity of a client. No kind shows its secret when it is printed. */
+/** The identity of a client. No implementation reveals its secret in {@code toString()}. */
 public sealed interface Credentials {
-    /** Those of a user; none if one of the two is missing. */
+    /** Returns a user and password, or {@link None} if either is missing. */
     static Credentials of(@Nullable String user, @Nullable String password) {
         return user == null || password == null ? new None() : new UserPassword(user, password);
     }
 
-    /** No credentials here: the certificate or the address itself may identify the client. */
+    /** No credentials; a client certificate or the URL may still identify the client. */
     record None() implements Credentials {
         @Override
         public String toString() {
@@ -23,7 +23,6 @@ public sealed interface Credentials {
         }
     }
 
-    /** A user and password. */
     record UserPassword(String user, String password) implements Credentials {
         @Override
         public String toString() {
@@ -31,7 +30,6 @@ public sealed interface Credentials {
         }
     }
 
-    /** A token. */
     record Token(String token) implements Credentials {
         @Override
         public String toString() {
@@ -39,7 +37,6 @@ public sealed interface Credentials {
         }
     }
 
-    /** The seed of an nkey. */
     record NkeySeed(String seed) implements Credentials {
         @Override
         public String toString() {
@@ -51,7 +48,7 @@ public sealed interface Credentials {
     record UserJwt(String jwt, @Nullable String seed) implements Credentials {
         private static final Duration SOON = Duration.ofDays(30);
 
-        /** Says that it ends soon; empty if it does not. */
+        /** Returns a warning if the JWT expires within 30 days. */
         public Optional<String> ending(Instant now) {
             long end;
             try {
@@ -60,7 +57,7 @@ public sealed interface Credentials {
                         .path("exp")
                         .asLong();
             } catch (IllegalArgumentException e) {
-                return Optional.empty(); // the server says what is wrong with it
+                return Optional.empty(); // the server will reject a malformed JWT with its own message
             }
             return end == 0 || end > now.plus(SOON).getEpochSecond()
                     ? Optional.empty()

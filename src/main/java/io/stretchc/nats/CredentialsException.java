@@ -2,14 +2,14 @@ package io.stretchc.nats;
 
 import io.stretchc.language.diag.StretchcException;
 
-/** A login cannot be used: a context, a key or a variable is missing or not valid. The message is a sentence. */
+/** Credentials cannot be used: a context, a key or a variable is missing or invalid. The message is a sentence. */
 public final class CredentialsException extends StretchcException {
-    /** The fault of a login that is missing; the message says what to do about it. */
+    /** Creates an exception for missing credentials. The message should include a remedy. */
     public CredentialsException(String message) {
         this(Kind.UNREACHABLE, message);
     }
 
-    /** The fault of a file that is not what it should be is {@link Kind#INVALID}. */
+    /** Creates an exception of the given kind; that of a malformed file is {@link Kind#INVALID}. */
     CredentialsException(Kind kind, String message) {
         super(kind, message);
     }

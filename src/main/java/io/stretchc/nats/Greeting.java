@@ -2,6 +2,7 @@ package io.stretchc.nats;
 
 import io.nats.client.api.ServerInfo;
 import io.stretchc.cluster.observe.ClusterQuery.Doorkeeper;
+import io.stretchc.platform.json.JsonText;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,51 +17,69 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message that a server sends to every client before any login. It reveals servers that do not accept the
- * credentials, and servers behind one address that do not know each other.
+ * The INFO message that a server sends to every client before authentication, or the reason why none arrived. Greetings
+ * reveal servers that reject our credentials, and servers behind one address that do not know each other.
  *
- * @param url the address that was asked
- * @param info null if no nats-server answered
+ * @param info null if no nats-server responded
  * @param verifies whether the server requires a client certificate
- * @param silence the reason why there is no greeting, in a few words
+ * @param failure null if a nats-server responded
  */
-public record Greeting(String url, @Nullable ServerInfo info, boolean verifies, String silence) {
-    /** The reason for an answer that does not come from a nats-server. */
-    static final String STRANGER = "the answer is not from a nats-server";
-
-    /** The reason for a connection that was accepted but on which nothing was sent. */
-    static final String QUIET = "the connection is accepted, but nothing is sent";
-
-    /** The reason for an address from which nothing came, not even a refusal. */
-    static final String LATE = "there is no answer in time";
-
-    /** How long an address may take to accept a connection, and then to greet. */
+public record Greeting(
+        String url,
+        @Nullable ServerInfo info,
+        boolean verifies,
+        @Nullable Failure failure) {
+    /** The timeout for accepting the connection, and again for sending the greeting. */
     static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final int LONGEST = 64 * 1024;
-    private static final Pattern VERIFIES = Pattern.compile("\"tls_verify\"\\s*:\\s*true");
+    private static final String INFO = "INFO ";
 
-    static Greeting none(String url, String silence) {
-        return new Greeting(url, null, false, silence);
+    /** Why an address sent no greeting. */
+    public enum Failure {
+        INVALID_ADDRESS("the address is not valid"),
+        UNKNOWN_HOST("the host name is unknown"),
+        NO_ROUTE("there is no route to the host"),
+        /** Nothing has come back so far, not even a refusal. */
+        TIMED_OUT("there is no answer in time"),
+        REFUSED("the connection was refused"),
+        BROKEN("the connection broke"),
+        /** The server may be suspended, or may expect the TLS handshake first. */
+        NOTHING_SENT("the connection is accepted, but nothing is sent"),
+        NOT_NATS("the answer is not from a nats-server");
+
+        private final String description;
+
+        Failure(String description) {
+            this.description = description;
+        }
     }
 
-    /** The greeting at one of the places that the name in an address stands for. */
+    static Greeting none(String url, Failure failure) {
+        return new Greeting(url, null, /* verifies= */ false, failure);
+    }
+
+    /** Describes the failure in a few words; empty if there is none. */
+    public String silence() {
+        return failure == null ? "" : failure.description;
+    }
+
+    /** Connects to one of the IP addresses of a URL's host, and reads the greeting. */
     static Greeting at(String url, InetAddress place) {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(place, ServerAddress.of(url).port()), (int) PATIENCE.toMillis());
             return listen(url, socket);
         } catch (SocketTimeoutException e) {
-            return none(url, LATE);
+            return none(url, Failure.TIMED_OUT);
         } catch (ConnectException e) {
-            return none(url, "the connection was refused");
+            return none(url, Failure.REFUSED);
         } catch (NoRouteToHostException e) {
-            return none(url, "there is no route to the host");
+            return none(url, Failure.NO_ROUTE);
         } catch (IOException | CredentialsException | IllegalArgumentException e) {
-            return none(url, "the connection broke");
+            return none(url, Failure.BROKEN);
         }
     }
 
@@ -69,23 +88,26 @@ public record Greeting(String url, @Nullable ServerInfo info, boolean verifies, 
         try {
             return spoken(url, line(new BufferedInputStream(socket.getInputStream())));
         } catch (SocketTimeoutException e) {
-            return none(url, QUIET);
+            return none(url, Failure.NOTHING_SENT);
         }
     }
 
     private static Greeting spoken(String url, String line) {
-        if (!line.startsWith("INFO {")) {
-            return none(url, line.isEmpty() ? "the connection broke" : STRANGER);
+        if (!line.startsWith(INFO + "{")) {
+            return none(url, line.isEmpty() ? Failure.BROKEN : Failure.NOT_NATS);
         }
         try {
-            return new Greeting(
-                    url, new ServerInfo(line), VERIFIES.matcher(line).find(), "");
+            // The library's ServerInfo does not expose tls_verify.
+            boolean requiresCertificate = JsonText.tree(line.substring(INFO.length()))
+                    .path("tls_verify")
+                    .asBoolean();
+            return new Greeting(url, new ServerInfo(line), requiresCertificate, null);
         } catch (IllegalArgumentException e) {
-            return none(url, STRANGER);
+            return none(url, Failure.NOT_NATS);
         }
     }
 
-    /** The first line, or its beginning if the rest does not come. */
+    /** Reads the first line, or as much of it as arrives within the size limit. */
     private static String line(InputStream in) throws IOException {
         var line = new ByteArrayOutputStream();
         int b = in.read();
@@ -96,24 +118,24 @@ public record Greeting(String url, @Nullable ServerInfo info, boolean verifies, 
         return line.toString(StandardCharsets.UTF_8).strip();
     }
 
-    /** Who greeted, if a server did. */
+    /** Returns the identity of the server, if one responded. */
     public Optional<Doorkeeper> speaker() {
         return Optional.ofNullable(info)
                 .map(i -> new Doorkeeper(
                         text(i.getServerId()), text(i.getServerName()), text(i.getCluster()), text(i.getVersion())));
     }
 
-    /** The address, without anything secret. */
+    /** Returns the URL without credentials. */
     public String place() {
         return ServerAddress.shown(url);
     }
 
     /** Returns whether something accepts connections at the address, but sends nothing. */
     public boolean hangs() {
-        return silence.equals(QUIET);
+        return failure == Failure.NOTHING_SENT;
     }
 
-    /** The addresses of other servers that it names to clients. */
+    /** Returns the URLs of the other servers that this one announces to clients. */
     public List<String> others() {
         return info == null
                 ? List.of()

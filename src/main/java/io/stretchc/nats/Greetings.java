@@ -10,20 +10,21 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * The greetings at some addresses, which are all asked at the same time. They are in the order of the addresses, with one
- * for each server behind a name.
+ * Collects the greetings at several URLs in parallel. The results are in the order of the URLs, with one for each IP
+ * address of a host name.
  */
 public final class Greetings {
     private static final Duration LONGEST = Greeting.PATIENCE.multipliedBy(2);
 
     private static final Duration ALLOWANCE = Duration.ofMillis(200);
 
-    /** The time after which the first packet of a connection is sent again. */
+    /** The initial TCP retransmission timeout, after which a lost SYN is sent again. */
     private static final Duration REPEATED = Duration.ofSeconds(1);
 
     private final long begun = System.nanoTime();
     private final List<Greeting[]> heard = new ArrayList<>();
     private int awaited;
+    /** Nanoseconds from the start to the latest greeting; 0 until there is one. */
     private long slowest;
 
     private Greetings(List<String> urls) {
@@ -31,7 +32,7 @@ public final class Greetings {
         urls.forEach(u -> heard.add(late(u, 1)));
     }
 
-    /** Begins to ask. */
+    /** Starts collecting in the background. */
     public static Greetings at(List<String> urls) {
         var greetings = new Greetings(urls);
         for (int i = 0; i < urls.size(); i++) {
@@ -41,10 +42,10 @@ public final class Greetings {
         return greetings;
     }
 
-    /** What is known of the places behind an address before any of them greeted. */
+    /** Returns placeholders for addresses that have not responded yet. */
     private static Greeting[] late(String url, int places) {
         var late = new Greeting[places];
-        Arrays.fill(late, Greeting.none(url, Greeting.LATE));
+        Arrays.fill(late, Greeting.none(url, Greeting.Failure.TIMED_OUT));
         return late;
     }
 
@@ -53,10 +54,10 @@ public final class Greetings {
         try {
             places = InetAddress.getAllByName(ServerAddress.of(url).host());
         } catch (CredentialsException e) {
-            came(at, 0, Greeting.none(url, "the address is not valid"));
+            came(at, 0, Greeting.none(url, Greeting.Failure.INVALID_ADDRESS));
             return;
         } catch (UnknownHostException e) {
-            came(at, 0, Greeting.none(url, "the host name is unknown"));
+            came(at, 0, Greeting.none(url, Greeting.Failure.UNKNOWN_HOST));
             return;
         }
         synchronized (this) {
@@ -79,14 +80,14 @@ public final class Greetings {
     }
 
     /**
-     * What was heard when a server had greeted and the others had had a fair chance, measured by the slowest one that did:
-     * a server of a lost site refuses nothing, so that waiting for it takes seconds.
+     * Returns the results once a server has responded and the others have had about twice as long. The hosts of a lost
+     * site do not even refuse connections, so waiting for all would take seconds.
      */
     public List<Greeting> soon() {
         return within(Duration.ZERO);
     }
 
-    /** The same, when also a server had had its chance whose first packet was lost. */
+    /** Returns the results like {@link #soon}, but also waits for a server whose first packet was lost. */
     public List<Greeting> repeated() {
         return within(REPEATED);
     }
@@ -94,10 +95,12 @@ public final class Greetings {
     private List<Greeting> within(Duration more) {
         List<Greeting> soon =
                 until(() -> slowest == 0 ? LONGEST.toNanos() : ALLOWANCE.toNanos() + 2 * slowest + more.toNanos());
-        return soon.stream().filter(g -> !g.silence().equals(Greeting.LATE)).toList();
+        return soon.stream()
+                .filter(g -> g.failure() != Greeting.Failure.TIMED_OUT)
+                .toList();
     }
 
-    /** Waits until all have greeted, or until a time has passed that can change meanwhile. */
+    /** Waits for all results, or for a number of nanoseconds from the start, which can change meanwhile. */
     private synchronized List<Greeting> until(LongSupplier time) {
         while (awaited > 0) {
             long end = begun + Math.min(time.getAsLong(), LONGEST.toNanos());
@@ -115,7 +118,7 @@ public final class Greetings {
         return heard.stream().flatMap(Arrays::stream).toList();
     }
 
-    /** What was heard at every address, or why nothing was. */
+    /** Waits for the result of every address. */
     public List<Greeting> all() {
         return until(LONGEST::toNanos);
     }

@@ -9,6 +9,7 @@ import io.nats.client.Message;
 import io.nats.client.PullSubscribeOptions;
 import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.StreamInfo;
+import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.Threads;
@@ -19,37 +20,33 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/**
- * JetStream requests of an account. They are repeated until they are answered, since a cluster does not answer between
- * two leaders.
- */
+/** The JetStream API of one account, with retries, because a cluster does not respond during elections. */
 public record JetStreams(Connection connection, String apiPrefix) {
     private static final Duration ANSWER = Duration.ofSeconds(4);
-    private static final int NOT_FOUND = 10059;
-    private static final int NO_JETSTREAM = 10039;
+    private static final long RETRY_PAUSE_MILLIS = 300;
+    private static final int FIRST_SERVER_ERROR_STATUS = 500;
 
-    /** The name of the connected cluster; empty if the server has none. */
+    /** Returns the name of the connected cluster; empty for a standalone server. */
     public String cluster() {
         String name = connection.getServerInfo().getCluster();
         return name == null ? "" : name;
     }
 
-    /** The content of a message. */
+    /** Returns the payload of a message as UTF-8. */
     public static String text(Message message) {
         return new String(message.getData(), StandardCharsets.UTF_8);
     }
 
-    /** The subject of a request. */
+    /** Returns the subject of an API request, such as {@code STREAM.INFO.ORDERS}, with the account's prefix. */
     public String api(String rest) {
         return apiPrefix + "." + rest;
     }
 
-    /** The management requests of the library. */
     public JetStreamManagement manage() throws IOException {
         return connection.jetStreamManagement(options());
     }
 
-    /** The messages of a pull consumer. */
+    /** Subscribes to an existing pull consumer. */
     public JetStreamSubscription messages(String stream, String consumer) throws IOException, JetStreamApiException {
         return connection.jetStream(options()).subscribe(null, PullSubscribeOptions.fastBind(stream, consumer));
     }
@@ -59,7 +56,7 @@ public record JetStreams(Connection connection, String apiPrefix) {
         return (apiPrefix.equals(Login.JETSTREAM) ? options : options.prefix(apiPrefix)).build();
     }
 
-    /** The sequence up to which a consumer has every message acknowledged; empty if its leader does not answer. */
+    /** Returns the ack floor of a consumer; empty if its leader does not respond. */
     public OptionalLong floor(String stream, String consumer) {
         try {
             ConsumerInfo info = manage().getConsumerInfo(stream, consumer);
@@ -69,13 +66,13 @@ public record JetStreams(Connection connection, String apiPrefix) {
         }
     }
 
-    /** A stream; empty if there is no stream of this name. */
+    /** Requests the state of a stream; empty if it does not exist. */
     public Optional<StreamInfo> stream(String name, Duration patience) throws QueryFault {
         return retry("The stream " + Messages.of(name), patience, () -> {
             try {
                 return Optional.of(manage().getStreamInfo(name));
             } catch (JetStreamApiException e) {
-                if (e.getApiErrorCode() == NOT_FOUND) {
+                if (e.getApiErrorCode() == ErrorCode.STREAM_NOT_FOUND.number()) {
                     return Optional.empty();
                 }
                 throw e;
@@ -83,12 +80,17 @@ public record JetStreams(Connection connection, String apiPrefix) {
         });
     }
 
-    /** A request of the library. */
+    /** A call to the client library. */
     public interface Request<T> {
         T make() throws IOException, JetStreamApiException;
     }
 
-    /** Repeats a request until there is an answer. A refusal that will not change is a fault at once. */
+    /**
+     * Repeats a request until it succeeds or the timeout expires. Client errors (4xx) and a missing JetStream fail at
+     * once.
+     *
+     * @param what the subject of error messages
+     */
     public <T> T retry(String what, Duration patience, Request<T> request) throws QueryFault {
         long end = System.nanoTime() + patience.toNanos();
         while (true) {
@@ -97,7 +99,8 @@ public record JetStreams(Connection connection, String apiPrefix) {
                 return request.make();
             } catch (JetStreamApiException e) {
                 why = Messages.plain(String.valueOf(e.getErrorDescription()));
-                if (e.getErrorCode() < 500 || e.getApiErrorCode() == NO_JETSTREAM) {
+                if (e.getErrorCode() < FIRST_SERVER_ERROR_STATUS
+                        || e.getApiErrorCode() == ErrorCode.NOT_ENABLED_FOR_ACCOUNT.number()) {
                     throw QueryFault.lost(
                             what + " was refused by the cluster: " + why + " (" + e.getApiErrorCode() + ").");
                 }
@@ -107,11 +110,11 @@ public record JetStreams(Connection connection, String apiPrefix) {
             if (System.nanoTime() > end) {
                 throw QueryFault.lost(what + " is not available: " + why + ".");
             }
-            pause(300, () -> QueryFault.lost("Interrupted while asking the cluster."));
+            pause(RETRY_PAUSE_MILLIS, () -> QueryFault.lost("Interrupted while asking the cluster."));
         }
     }
 
-    /** Waits for a while; an interruption is a fault. */
+    /** Sleeps, and throws the supplied exception if interrupted. */
     static <E extends Exception> void pause(long millis, Supplier<E> interrupted) throws E {
         try {
             Thread.sleep(millis);

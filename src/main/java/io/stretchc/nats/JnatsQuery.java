@@ -34,25 +34,24 @@ import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a cluster over a NATS connection. */
+/** Implements {@link ClusterQuery} on a NATS connection. */
 public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, Greetings greetings)
         implements ClusterQuery {
-    /** The requests that servers answer about themselves, with answers that can be large. */
+    /** The prefix of the monitoring endpoints. Their replies can be large, and the requests are safe to repeat. */
     private static final String TO_SERVERS = "$SYS.REQ.SERVER.";
 
-    /** Every release compresses these answers when it is asked to; a list of streams shrinks to a tenth (2.9 to 2.15). */
+    /** All versions compress monitoring replies on request; a list of streams shrinks to a tenth (2.9 to 2.15). */
     private static final Headers COMPRESSED = new Headers().put("Accept-Encoding", "gzip");
 
-    private static final long SLICE = 100_000_000;
-    /** The library gives a request up after a fixed time; here, the deadline moves. */
+    private static final long SLICE = Duration.ofMillis(100).toNanos();
+    /** Effectively disables the library's fixed request timeout, because ours restarts while a large reply arrives. */
     private static final Duration LONGEST = Duration.ofHours(1);
 
-    /** Connects. */
     public static JnatsQuery connect(Login login) throws QueryFault {
         return connect(login, Greetings.at(login.urls()));
     }
 
-    /** Connects, and waits for no address that another login has asked already. */
+    /** Connects, reusing greetings that were already collected for the same addresses. */
     public static JnatsQuery connect(Login login, Greetings greetings) throws QueryFault {
         return connect(login, greetings, UnaryOperator.identity());
     }
@@ -74,8 +73,8 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
     }
 
     /**
-     * Connects to the system account. If the login is refused, the message says where it comes from and how to give
-     * another.
+     * Connects to the system account. If the credentials are rejected, the message says where they came from and how to
+     * pass others.
      */
     public static JnatsQuery system(Logins logins, Greetings greetings) throws QueryFault {
         try {
@@ -92,7 +91,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
         }
     }
 
-    /** The servers that answered at the addresses of the login, whether or not they belong to one cluster. */
+    /** Returns the servers that sent a greeting, whether or not they belong to one cluster. */
     @Override
     public List<Doorkeeper> doorkeepers() {
         return greetings.repeated().stream().flatMap(g -> g.speaker().stream()).toList();
@@ -109,7 +108,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
             throws QueryFault {
         int breaks = pulse.breaks();
         List<String> answers = collect(subject, payload, quiet, deadline, alone);
-        boolean lost = answers.isEmpty() && pulse.breaks() != breaks; // the connected server was silent
+        boolean lost = answers.isEmpty() && pulse.breaks() != breaks; // the connection was replaced meanwhile
         return lost && subject.startsWith(TO_SERVERS) ? collect(subject, payload, quiet, deadline, alone) : answers;
     }
 
@@ -126,7 +125,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
                 connection.publish(subject(subject), inbox, headers(subject), payload.getBytes(StandardCharsets.UTF_8));
                 Message message = replies.nextMessage(deadline);
                 while (message != null
-                        && !message.isStatusMessage()) { // no server listens, so no further answer follows
+                        && !message.isStatusMessage()) { // a status message means that there are no responders
                     String answer = text(message);
                     all.add(answer);
                     long now = System.nanoTime();
@@ -142,7 +141,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
         });
     }
 
-    /** What is done over the connection. */
+    /** An operation on the connection. */
     private interface Work<T> {
         T make() throws InterruptedException, IOException;
     }
@@ -162,7 +161,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
         return ask(subject, payload, deadline, () -> false);
     }
 
-    /** Waits for as long as a large answer moves on, since this one may wait behind it. */
+    /** Keeps waiting while any large reply makes progress, because this one may be queued behind it. */
     @Override
     public Reply ask(String subject, String payload, Duration deadline, BooleanSupplier futile) throws QueryFault {
         int breaks = pulse.breaks();
@@ -176,7 +175,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
                     Message message = answer.get(Math.min(left, SLICE), TimeUnit.NANOSECONDS);
                     return message.isStatusMessage() ? new Reply.NobodyThere() : new Reply.Answer(text(message));
                 } catch (CancellationException | ExecutionException e) {
-                    return new Reply.NobodyThere(); // the library tells it so
+                    return new Reply.NobodyThere(); // the library cancels a request without responders
                 } catch (TimeoutException e) {
                     if (connection.getStatus() == Connection.Status.CLOSED) {
                         throw new IOException("closed", e);
@@ -200,7 +199,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
             }
         });
         ScheduledExecutorService timer = Threads.timers("keep asking", 1);
-        // a request that fails, since the connection is closed, is the last one
+        // Publishing on a closed connection throws, which ends the schedule.
         Runnable ask = () -> connection.publish(subject(subject), inbox, new byte[0]);
         Future<?> asking = timer.scheduleWithFixedDelay(ask, 0, every.toMillis(), TimeUnit.MILLISECONDS);
         return () -> {
@@ -257,7 +256,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
         Connector.close(connection);
     }
 
-    /** JetStream of an account may need another prefix. */
+    /** Applies the account's JetStream API prefix. */
     private String subject(String subject) {
         return subject.startsWith(Login.JETSTREAM + ".")
                 ? apiPrefix + subject.substring(Login.JETSTREAM.length())
@@ -274,7 +273,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
             try (var unpacked = new GZIPInputStream(new ByteArrayInputStream(data))) {
                 data = unpacked.readAllBytes();
             } catch (IOException e) {
-                return ""; // as from a server that is none
+                return ""; // treated like any other malformed reply
             }
         }
         return new String(data, StandardCharsets.UTF_8);

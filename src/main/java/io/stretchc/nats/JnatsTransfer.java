@@ -1,5 +1,6 @@
 package io.stretchc.nats;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nats.client.Connection;
 import io.nats.client.Message;
 import io.nats.client.Subscription;
@@ -7,7 +8,7 @@ import io.nats.client.api.Source;
 import io.nats.client.support.Status;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.backups.store.TransferException;
-import io.stretchc.cluster.observe.JetStreamError;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonText;
@@ -25,9 +26,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transfers archives over a NATS connection. A piece of a backup is acknowledged when it has arrived and before it is
- * written, since a server waits for 2 to 5 s only. Pieces of a restore are sent some ahead, since the server takes them
- * in their order.
+ * Transfers stream archives over a NATS connection. A chunk of a backup is acknowledged before it is written to disk,
+ * because the server waits only 2 to 5 s. Chunks of a restore are pipelined; the server processes them in order.
  */
 public record JnatsTransfer(Connection connection, String apiPrefix) implements Transfer {
     private static final Duration ANSWER = Duration.ofSeconds(30);
@@ -35,14 +35,14 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
     private static final long LOOK_MILLIS = 20;
     private static final int LARGEST_PIECE = 128 * 1024;
     private static final int AHEAD = 8;
-    /** Servers from 2.9.10 to 2.12.8 have this much under way, whatever the request says. */
+    /** Servers from 2.9.10 to 2.12.8 keep this many bytes in flight, whatever the request says. */
     private static final int USUAL_WINDOW = 8 << 20;
 
     private static final long SLACK = 4L << 20;
     private static final int DONE = 204;
     private static final byte[] NOTHING = new byte[0];
 
-    /** Connects, and waits for no address that another login has asked already. */
+    /** Connects, reusing greetings that were already collected for the same addresses. */
     public static JnatsTransfer connect(Login login, Greetings greetings) throws QueryFault {
         return new JnatsTransfer(Connector.connect(login, greetings, more -> more), login.apiPrefix());
     }
@@ -54,20 +54,24 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         Subscription pieces = connection.subscribe(inbox);
         try {
             pieces.setPendingLimits(-1, Math.max(window, USUAL_WINDOW) + SLACK);
-            String request = "{\"deliver_subject\":\"" + inbox + "\",\"chunk_size\":" + chunk + ",\"window_size\":"
-                    + window + ",\"no_consumers\":" + (scope == Scope.MESSAGES_ONLY) + "}";
+            String request = JsonText.line(JsonNodeFactory.instance
+                    .objectNode()
+                    .put("deliver_subject", inbox)
+                    .put("chunk_size", chunk)
+                    .put("window_size", window)
+                    .put("no_consumers", scope == Scope.MESSAGES_ONLY));
             String answer = JetStreams.text(ask(apiPrefix + ".STREAM.SNAPSHOT." + stream, request, ANSWER));
             refused(answer);
             while (true) {
                 Message piece = pieces.nextMessage(quiet);
                 if (piece == null) {
-                    throw new TransferException(true, "no data came for " + quiet.toSeconds() + " s");
+                    throw TransferException.retryable("no data came for " + quiet.toSeconds() + " s");
                 }
                 if (piece.isStatusMessage() || piece.getData().length == 0) {
                     Status status = piece.getStatus();
                     if (piece.isStatusMessage() && status.getCode() != DONE) {
                         String why = status.getCode() + " " + Messages.plain(String.valueOf(status.getMessage()));
-                        throw new TransferException(true, "the server ended the transfer: " + why);
+                        throw TransferException.retryable("the server ended the transfer: " + why);
                     }
                     return answer;
                 }
@@ -79,7 +83,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         } catch (InterruptedException e) {
             throw interrupted();
         } catch (IllegalStateException e) {
-            throw new TransferException(true, "the connection broke");
+            throw TransferException.retryable("the connection broke");
         } finally {
             if (pieces.isActive()) {
                 pieces.unsubscribe();
@@ -114,14 +118,14 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
             }
             return JetStreams.text(ask(subject, "", patience));
         } catch (IllegalStateException e) {
-            throw new TransferException(true, "the connection broke");
+            throw TransferException.retryable("the connection broke");
         }
     }
 
     /**
-     * Sends the first piece until a server takes it. The server that we are connected to may learn of the answer before
-     * it learns which server listens for the pieces (seen on a busy 2.12.15 in a cluster, where {@code nats stream
-     * restore} gives up). The restoring server waits for 5 s.
+     * Retries the first chunk until it has a responder. The connected server can deliver the API reply before it learns
+     * of the subscription for the chunks (seen on a busy 2.12.15 cluster, where {@code nats stream restore} gives up).
+     * The restoring server waits for 5 s.
      */
     private void first(String subject, byte[] piece) throws TransferException {
         long end = System.nanoTime() + LISTENING.toNanos();
@@ -138,7 +142,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         }
     }
 
-    /** Checks the answer to a piece: it is empty if the server took the piece, and otherwise says what is wrong. */
+    /** Awaits the reply to a chunk, which is empty on success and otherwise contains an error. */
     private static void taken(CompletableFuture<Message> piece) throws TransferException {
         String answer = JetStreams.text(await(piece, ANSWER));
         if (!answer.isEmpty()) {
@@ -146,17 +150,17 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         }
     }
 
-    private static void refused(String answer) throws TransferException {
-        Optional<String> fault = JetStreamError.in(answer);
-        if (fault.isPresent()) {
-            throw new TransferException(fault.get().startsWith("503/"), Messages.sentence(fault.get()));
+    private static void refused(String response) throws TransferException {
+        Optional<JetStreamApiError> error = JetStreamApiError.parse(response);
+        if (error.isPresent()) {
+            throw TransferException.of(error.get());
         }
     }
 
     private static String subject(String answer) throws TransferException {
         String subject = JsonText.tree(answer).path("deliver_subject").asText();
         if (subject.isEmpty()) {
-            throw new TransferException(false, "the server did not say where to send the archive");
+            throw TransferException.permanent("the server did not say where to send the archive");
         }
         return subject;
     }
@@ -175,8 +179,8 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
     }
 
     /**
-     * The answer; null if no server listens, since the library then cancels the request at once, or if there is none in
-     * time.
+     * Awaits a reply. Returns null if there are no responders, which the library signals by cancelling the request well
+     * before its timeout.
      */
     private static @Nullable Message answer(CompletableFuture<Message> reply, Duration patience)
             throws TransferException {
@@ -190,16 +194,16 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
             if (e instanceof CancellationException && System.nanoTime() - begun < patience.toNanos() / 2) {
                 return null;
             }
-            throw new TransferException(true, "no answer within " + patience.toSeconds() + " s");
+            throw TransferException.retryable("no answer within " + patience.toSeconds() + " s");
         }
     }
 
     private static TransferException nobody() {
-        return new TransferException(true, "no server listens for the archive any more");
+        return TransferException.retryable("no server listens for the archive any more");
     }
 
     private static TransferException interrupted() {
-        return Threads.interrupted(new TransferException(false, "it was interrupted"));
+        return Threads.interrupted(TransferException.permanent("it was interrupted"));
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.security.SecureRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Files with credentials: creds files as {@code nsc} writes them, and seeds of nkeys. */
+/** Reads credential files: creds files as {@code nsc} writes them, nkey seeds and passwords. */
 public final class KeyFiles {
     private static final Pattern JWT =
             Pattern.compile("-----BEGIN NATS USER JWT-----\\s+(\\S+)\\s+-+END NATS USER JWT-+");
@@ -16,7 +16,6 @@ public final class KeyFiles {
 
     private KeyFiles() {}
 
-    /** The content of a creds file. */
     static Credentials creds(String text, String path) throws CredentialsException {
         Matcher jwt = JWT.matcher(text);
         Matcher seed = SEED.matcher(text);
@@ -26,7 +25,6 @@ public final class KeyFiles {
         return new Credentials.UserJwt(jwt.group(1), seed.find() ? seed.group() : null);
     }
 
-    /** The content of a file with the seed of a user's nkey. */
     static Credentials nkey(String text, String path) throws CredentialsException {
         Matcher seed = SEED.matcher(text);
         if (!seed.find()) {
@@ -50,7 +48,7 @@ public final class KeyFiles {
         }
     }
 
-    /** A file that contains a password on its first line. */
+    /** Reads a password from the first line of a file. */
     public static String password(String path) throws CredentialsException {
         String line = TextFile.read("password file", path).lines().findFirst().orElse("");
         if (line.isEmpty()) {

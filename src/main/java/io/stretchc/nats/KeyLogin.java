@@ -7,7 +7,7 @@ import java.security.GeneralSecurityException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in by signing the nonce of the server.
+ * Authenticates by signing the server's nonce.
  *
  * @param key null for a bearer token, which signs nothing
  * @param jwt null for a user that the server knows by its public key

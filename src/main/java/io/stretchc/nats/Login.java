@@ -6,11 +6,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A login to one account.
+ * Everything that is needed to connect to one account.
  *
- * @param urls addresses of servers, tried in this order
- * @param inboxPrefix first tokens of the subjects of answers; null for the usual prefix
- * @param apiPrefix prefix of JetStream requests, {@code $JS.API} unless the account is reached through another one
+ * @param urls server URLs, tried in this order
+ * @param inboxPrefix the prefix of reply subjects; null for the default
+ * @param apiPrefix the prefix of JetStream requests; {@code $JS.API} unless the account imports the API
  */
 public record Login(
         List<String> urls,
@@ -18,12 +18,12 @@ public record Login(
         TlsFiles tls,
         @Nullable String inboxPrefix,
         String apiPrefix) {
-    /** The prefix of JetStream requests in an account of the cluster itself. */
+    /** The default prefix of the JetStream API. */
     public static final String JETSTREAM = "$JS.API";
 
     /**
-     * A login inside the addresses wins, as with the {@code nats} CLI, and leaves them: it is for all servers of the
-     * cluster, also for those that only the cluster names. Addresses with different logins keep them.
+     * Credentials inside the URLs take precedence, as with the {@code nats} CLI. They are moved out of the URLs, so
+     * that they also apply to servers that the cluster announces. URLs with differing credentials keep them.
      */
     public Login {
         List<Credentials> inside = urls.stream()
@@ -39,15 +39,15 @@ public record Login(
     }
 
     /**
-     * A login without TLS.
+     * Creates settings without TLS.
      *
-     * @param user none for a login without user
+     * @param user null to connect without credentials
      */
     public Login(List<String> urls, @Nullable String user, @Nullable String password) {
         this(urls, Credentials.of(user, password), TlsFiles.NONE, null, JETSTREAM);
     }
 
-    /** The addresses in a text that separates them by commas. */
+    /** Splits a comma-separated list of URLs. */
     public static List<String> addresses(String text) {
         return Arrays.stream(text.split(","))
                 .map(String::strip)
@@ -55,22 +55,19 @@ public record Login(
                 .toList();
     }
 
-    /** The same login at other servers. */
     public Login at(List<String> others) {
         return new Login(others, credentials, tls, inboxPrefix, apiPrefix);
     }
 
-    /** The same servers with other credentials. */
     public Login with(Credentials others) {
         return new Login(urls, others, tls, inboxPrefix, apiPrefix);
     }
 
-    /** The same login with other TLS files. */
     public Login with(TlsFiles others) {
         return new Login(urls, credentials, others, inboxPrefix, apiPrefix);
     }
 
-    /** The addresses, without secrets. */
+    /** Returns the URLs without credentials, for messages. */
     public String place() {
         return String.join(", ", urls.stream().map(ServerAddress::shown).toList());
     }

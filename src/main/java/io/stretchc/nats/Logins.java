@@ -4,12 +4,11 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * The logins to a cluster.
+ * The connection settings for the accounts of one cluster.
  *
- * @param system login to its system account
- * @param accounts logins to other accounts, by name
- * @param wanting what would give a login to the accounts that have none, by name, as instructions
- * @param origin where the logins come from, in a few words
+ * @param accounts those of accounts other than the system account, by name
+ * @param wanting for each account without credentials, instructions on how to provide them
+ * @param origin where the credentials come from, in a few words
  */
 public record Logins(Login system, SortedMap<String, Login> accounts, Map<String, String> wanting, String origin) {
     public Logins(Login system, SortedMap<String, Login> accounts, String origin) {

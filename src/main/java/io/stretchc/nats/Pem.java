@@ -21,11 +21,21 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
 
-/** Certificates and keys as openssl writes them: PKCS#8, PKCS#1 ("RSA PRIVATE KEY") and SEC 1 ("EC PRIVATE KEY"). */
+/** Parses certificates, and keys in the formats of openssl: PKCS#8, PKCS#1 (RSA) and SEC 1 (EC). */
 final class Pem {
     private Pem() {}
+    /** A defect of a PEM file. Unlike the JDK's messages, this one is written for the operator. */
+    static final class InvalidPemException extends GeneralSecurityException {
+        InvalidPemException(String message) {
+            super(message);
+        }
 
-    /** The certificates of a file, in their order. */
+        InvalidPemException(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /** Parses all certificates of a file, in order. */
     static List<Certificate> certificates(String text) throws GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         var all = new ArrayList<Certificate>();
@@ -35,32 +45,33 @@ final class Pem {
             }
         }
         if (all.isEmpty()) {
-            throw new GeneralSecurityException("it holds no certificate");
+            throw new InvalidPemException("it holds no certificate");
         }
         return all;
     }
 
-    /** The key of a file, which may have certificates and curve parameters, too. */
+    /** Parses the private key of a file, which may also contain certificates and curve parameters. */
     static PrivateKey key(String text) throws GeneralSecurityException {
         PemObject block = blocks(text).stream()
                 .filter(b -> b.getType().endsWith("PRIVATE KEY"))
                 .findFirst()
-                .orElseThrow(() -> new GeneralSecurityException("it holds no private key"));
+                .orElseThrow(() -> new InvalidPemException("it holds no private key"));
         if (block.getType().startsWith("ENCRYPTED") || !block.getHeaders().isEmpty()) {
-            throw new GeneralSecurityException("the key is encrypted; save it without a passphrase");
+            throw new InvalidPemException("the key is encrypted; save it without a passphrase");
         }
         try {
             PrivateKeyInfo key = info(block.getType(), block.getContent());
             ASN1ObjectIdentifier type = key.getPrivateKeyAlgorithm().getAlgorithm();
-            boolean curve = type.equals(X9ObjectIdentifiers.id_ecPublicKey); // Java knows the others by their number
+            boolean curve =
+                    type.equals(X9ObjectIdentifiers.id_ecPublicKey); // Java finds the other algorithms by their OID
             return KeyFactory.getInstance(curve ? "EC" : type.getId())
                     .generatePrivate(new PKCS8EncodedKeySpec(key.getEncoded()));
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
-            throw new GeneralSecurityException("its key is cut off, or of a type that Java does not support", e);
+            throw new InvalidPemException("its key is cut off, or of a type that Java does not support", e);
         }
     }
 
-    /** A key as PKCS#8, the only format that Java reads. */
+    /** Converts a key to PKCS#8, the only format that Java reads. */
     private static PrivateKeyInfo info(String type, byte[] key) throws IOException {
         return switch (type) {
             case "RSA PRIVATE KEY" ->
@@ -83,7 +94,7 @@ final class Pem {
             }
             return blocks;
         } catch (IOException | RuntimeException e) {
-            throw new GeneralSecurityException("it is cut off", e);
+            throw new InvalidPemException("it is cut off", e);
         }
     }
 }

@@ -11,16 +11,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices whether anything arrives on a connection. nats-server sends in order, so the answer to a ping waits behind a
- * large answer: only silence shows that a server is suspended, not pings that are still open.
+ * Detects an unresponsive server from the traffic on a connection, and reconnects to another. Outstanding pings are no
+ * evidence: nats-server sends in order, so a pong can be queued behind a large reply.
  */
 final class Pulse extends NoOpStatistics {
-    /** How often a server that sends nothing is pinged. */
+    /** The interval of pings, which keep traffic flowing on an idle connection. */
     static final Duration PING = Duration.ofSeconds(1);
 
     private static final long SILENCE = Duration.ofSeconds(3).toNanos();
 
-    /** Bytes of one message that count as progress; the answers to pings of many servers together are fewer. */
+    /** From this size on, a partly read message counts as progress. The ping replies of all servers are smaller. */
     private static final long LARGE = 128 * 1024L;
 
     private final AtomicInteger breaks = new AtomicInteger();
@@ -29,21 +29,21 @@ final class Pulse extends NoOpStatistics {
     private volatile long heard = System.nanoTime();
     private volatile long progress = System.nanoTime();
 
-    /** Bytes since the last whole message; only the reader of the connection uses it. */
+    /** Bytes read since the last complete message. Only the connection's reader thread uses it. */
     private long begun;
 
-    /** The connection to leave when its server is silent. */
+    /** Starts monitoring an established connection. */
     void watch(Connection made) {
         heard = System.nanoTime();
         connection = made;
     }
 
-    /** How often the connection broke, and with it the answers that were under way. */
+    /** Returns the number of reconnects, each of which loses the replies in flight. */
     int breaks() {
         return breaks.get();
     }
 
-    /** When a large answer last moved on, by {@link System#nanoTime()}. */
+    /** Returns when a large reply last made progress, as {@link System#nanoTime()}. */
     long progress() {
         return progress;
     }
@@ -71,7 +71,7 @@ final class Pulse extends NoOpStatistics {
         breaks.incrementAndGet();
     }
 
-    /** The library pings a silent server at this pace; it goes on with another one when the silence lasts. */
+    /** Called for each ping, and so serves as the timer of the idle check. */
     @Override
     public void incrementPingCount() {
         Connection silent = connection;
@@ -89,7 +89,7 @@ final class Pulse extends NoOpStatistics {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | IllegalStateException e) {
-            heard = System.nanoTime(); // it was closed, or tries again by itself
+            heard = System.nanoTime(); // the connection was closed, or is reconnecting by itself
         } finally {
             leaving.set(false);
         }

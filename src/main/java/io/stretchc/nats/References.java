@@ -10,19 +10,19 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Reads the fields of a login as the {@code nats} CLI does: in place of a secret, they may contain {@code env://NAME}, a
- * file, or {@code data:}.
+ * Resolves the fields of a context as the {@code nats} CLI does. Instead of a secret, a field may hold {@code
+ * env://NAME}, {@code file://PATH} or a {@code data:} URL.
  *
- * @param subject what has the fields, as the subject of a sentence
+ * @param subject the source of the fields, as the subject of error messages
  */
 record References(String subject, Map<String, String> environment) {
-    /** Without the environment, which has secrets. */
+    /** Omits the environment, which contains secrets. */
     @Override
     public String toString() {
         return subject;
     }
 
-    /** The credentials, in the order of the CLI: user, creds, nkey, JWT, token. */
+    /** Reads the credentials, with the CLI's precedence: user, creds, nkey, JWT, token. */
     Credentials credentials(UnaryOperator<String> field) throws CredentialsException {
         String user = field.apply("user");
         if (!user.isEmpty()) {
@@ -45,7 +45,7 @@ record References(String subject, Map<String, String> environment) {
         return token.isEmpty() ? new Credentials.None() : new Credentials.Token(token);
     }
 
-    /** A value, or the value that it refers to. */
+    /** Returns a literal value, or resolves a reference. */
     String value(String field, String reference) throws CredentialsException {
         return switch (scheme(reference)) {
             case "env" -> line(variable(field, reference.substring("env://".length())));
@@ -56,12 +56,12 @@ record References(String subject, Map<String, String> environment) {
         };
     }
 
-    /** A text without the end of its last line; blanks belong to a password. */
+    /** Removes trailing line breaks, but not spaces, which can be part of a password. */
     private static String line(String text) {
         return text.replaceFirst("[\\r\\n]+$", "");
     }
 
-    /** The content of the file that a field names, or that its reference resolves to. */
+    /** Reads a field whose literal value is a path. */
     String file(String what, String field, String reference) throws CredentialsException {
         return switch (scheme(reference)) {
             case "" -> TextFile.read(what, path(reference));
@@ -69,12 +69,12 @@ record References(String subject, Map<String, String> environment) {
         };
     }
 
-    /** The reference in a form that a message may show. */
+    /** Returns a reference for display, without inline data. */
     static String shown(String reference) {
         return reference.regionMatches(true, 0, "data:", 0, 5) ? "data:..." : reference;
     }
 
-    /** The path of a file, which may begin with {@code file://}. */
+    /** Expands a path, which may begin with {@code file://}. */
     String path(String reference) {
         return TextFile.expand(
                 scheme(reference).equals("file") ? reference.substring("file://".length()) : reference, environment);
@@ -107,7 +107,6 @@ record References(String subject, Map<String, String> environment) {
                 + "://), which stretchc does not read; pass the login with flags");
     }
 
-    /** A fault of the login, which is the subject of the sentence. */
     CredentialsException odd(String why) {
         return new CredentialsException(StretchcException.Kind.INVALID, subject + " cannot be used: " + why + ".");
     }

@@ -10,14 +10,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of a server as people write it: {@code nats://host:4222}, {@code tls://host} or {@code host:4222}.
+ * A parsed server URL: {@code nats://host:4222}, {@code tls://host} or {@code host:4222}.
  *
- * @param tls whether its scheme asks for TLS
+ * @param tls whether the scheme requests TLS
  */
 public record ServerAddress(String host, int port, boolean tls) {
     private static final int USUAL_PORT = 4222;
 
-    /** Reads an address. */
     public static ServerAddress of(String url) throws CredentialsException {
         String text = url.contains("://") ? url : "nats://" + url;
         try {
@@ -36,7 +35,6 @@ public record ServerAddress(String host, int port, boolean tls) {
         }
     }
 
-    /** The host and the port. */
     String place() {
         return new HostPort(host, port).toString();
     }
@@ -46,17 +44,16 @@ public record ServerAddress(String host, int port, boolean tls) {
                 + " is not valid; write it as nats://HOST:PORT or tls://HOST:PORT.");
     }
 
-    /** An address without user and password, in a form that a message may show. */
+    /** Returns a URL for display, without credentials or control characters. */
     public static String shown(String url) {
         return Messages.plain(bare(url));
     }
 
-    /** An address without user and password. */
     static String bare(String url) {
         return url.replaceFirst("^([^/]*://)?[^/]*@", "$1");
     }
 
-    /** The login inside an address: a user and password, or a token; null if there is none. */
+    /** Returns the user and password, or the token, inside a URL; null if there is none. */
     static @Nullable Credentials login(String url) {
         String bare = bare(url);
         if (bare.equals(url)) {
@@ -70,7 +67,7 @@ public record ServerAddress(String host, int port, boolean tls) {
                         decoded(inside.substring(0, colon)), decoded(inside.substring(colon + 1)));
     }
 
-    /** A plus sign stands for itself here. */
+    /** Decodes percent escapes. Unlike in a query string, a plus sign is not a space. */
     private static String decoded(String text) {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);

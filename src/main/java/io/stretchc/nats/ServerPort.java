@@ -12,7 +12,8 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to a server. The library itself does not check for whom a certificate is, and creates this class by its name.
+ * A socket that verifies the host name of a server's certificate, which the client library does not do. It is public
+ * because the library instantiates it by name.
  */
 public final class ServerPort extends SocketDataPort {
     private @Nullable Servers servers;
@@ -23,7 +24,7 @@ public final class ServerPort extends SocketDataPort {
         servers = (Servers) options.getServerPool();
     }
 
-    /** Encrypts the connection, and refuses it before any login if the certificate is for somebody else. */
+    /** Performs the TLS handshake, and fails before any credentials are sent if the certificate is for another host. */
     @Override
     public void upgradeToSecure() throws IOException {
         plain = socket;
@@ -39,7 +40,7 @@ public final class ServerPort extends SocketDataPort {
         }
     }
 
-    /** Ends the reading at once, so that closing an encrypted connection does not wait for the server. */
+    /** Shuts down the underlying socket, so that closing a TLS connection does not wait for the server. */
     @Override
     public void shutdownInput() throws IOException {
         if (plain == null) {

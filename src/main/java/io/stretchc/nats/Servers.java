@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers that a connection may use, and whose certificates they may show. The first connection is made to a server
- * that greeted: a server of a lost site refuses nothing, and the library would wait for it.
+ * The servers that a connection may use, and the names that their certificates may have. The first connection goes to a
+ * server that sent a greeting: the hosts of a lost site do not refuse connections, and the library would wait for them.
  */
 final class Servers extends NatsServerPool {
     private final Set<String> given = new TreeSet<>();
@@ -18,9 +18,9 @@ final class Servers extends NatsServerPool {
     private final @Nullable String name;
 
     /**
-     * The servers of a login.
+     * Creates the pool.
      *
-     * @param there the addresses at which a server was heard
+     * @param there the URLs that sent a greeting
      */
     Servers(Login login, List<String> there) throws CredentialsException {
         for (String url : login.urls()) {
@@ -39,8 +39,8 @@ final class Servers extends NatsServerPool {
     }
 
     /**
-     * The names for which the certificate of a server may be, the first of which is what we ask for. A server that the
-     * cluster announced, mostly by its IP address, may have any name that the user gave, as with the {@code nats} CLI.
+     * Returns the acceptable certificate names for a host; the first is sent as SNI. A server that the cluster
+     * announced, usually by IP address, may have any name that the user gave, as with the {@code nats} CLI.
      */
     List<String> names(String host) {
         if (given.contains(host)) {

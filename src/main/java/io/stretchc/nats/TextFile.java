@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the small files that a login needs. A fault names the file and never shows its content. */
+/** Reads small files with credentials. Error messages name the file, and never show its content. */
 final class TextFile {
     private static final int LIMIT = 1 << 20;
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)\\}|(\\w+))");

@@ -3,12 +3,12 @@ package io.stretchc.nats;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PEM files for TLS, and what else a login says about it.
+ * The TLS options of a connection. Paths are those of PEM files.
  *
- * @param ca certificates of trusted authorities; null for those that Java trusts
+ * @param ca the trusted authorities; null for those that Java trusts
  * @param cert the client certificate with its chain
- * @param name the name for which the certificates of the servers must be; null for the host of each address
- * @param first whether the TLS handshake comes before the server's greeting
+ * @param name the name that server certificates must have; null for the host of each URL
+ * @param first whether the TLS handshake precedes the server's greeting
  */
 public record TlsFiles(
         @Nullable String ca,
@@ -17,9 +17,9 @@ public record TlsFiles(
         @Nullable String name,
         boolean first) {
     /** No files: TLS is used only if the server or the address asks for it. */
-    public static final TlsFiles NONE = new TlsFiles(null, null, null, null, false);
+    public static final TlsFiles NONE = new TlsFiles(null, null, null, null, /* first= */ false);
 
-    /** Returns whether these settings ask for an encrypted connection. */
+    /** Returns whether any option is set, which requests an encrypted connection. */
     public boolean wanted() {
         return ca != null || cert != null || name != null || first;
     }

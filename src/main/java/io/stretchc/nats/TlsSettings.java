@@ -12,7 +12,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Creates TLS settings from PEM files. */
+/** Builds an {@link SSLContext} from PEM files. */
 final class TlsSettings {
     private static final char[] NO_PASSWORD = new char[0];
 
@@ -66,20 +66,18 @@ final class TlsSettings {
         return store;
     }
 
-    /** What is in a PEM file. */
     private interface Content<T> {
         T read(String text) throws GeneralSecurityException;
     }
 
-    /** Our own messages begin with "it"; messages of Java do not help an operator. */
     private static <T> T read(String what, String path, Content<T> content) throws CredentialsException {
         String text = TextFile.read(what, path);
         try {
             return content.read(text);
+        } catch (Pem.InvalidPemException e) {
+            throw TextFile.unreadable(what, path, String.valueOf(e.getMessage()));
         } catch (GeneralSecurityException e) {
-            boolean own = e.getClass() == GeneralSecurityException.class;
-            throw TextFile.unreadable(
-                    what, path, own ? String.valueOf(e.getMessage()) : "it holds no " + what + " that can be read");
+            throw TextFile.unreadable(what, path, "it holds no " + what + " that can be read");
         }
     }
 }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the errors of a connection, which the library would otherwise write to the terminal. */
 final class Watch implements ErrorListener {
-    /** The connection, or the reason why there is none. */
+    private static final int MAX_EXCEPTIONS = 20;
+    /** Completes with the connection, or with the reason why there is none. */
     final CompletableFuture<Connection> outcome = new CompletableFuture<>();
 
     private final List<Exception> seen = new ArrayList<>();
@@ -33,7 +34,7 @@ final class Watch implements ErrorListener {
 
     @Override
     public synchronized void exceptionOccurred(Connection connection, Exception e) {
-        if (seen.size() < 20) {
+        if (seen.size() < MAX_EXCEPTIONS) {
             seen.add(e);
         }
     }
@@ -47,7 +48,7 @@ final class Watch implements ErrorListener {
         return timedOut;
     }
 
-    /** Returns whether a server does not take the login. One that got it too late says `Authentication Timeout`. */
+    /** Returns whether a server's {@code -ERR} rejects the credentials. "Authentication Timeout" does not. */
     static boolean refuses(String error) {
         String text = error.toLowerCase(Locale.ROOT);
         return text.contains("authorization violation")
