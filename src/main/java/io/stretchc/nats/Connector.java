@@ -22,9 +22,12 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Opens NATS connections, and turns the library's failures into messages that name the cause and a remedy. */
 public final class Connector {
+    private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     /**
@@ -57,15 +60,25 @@ public final class Connector {
         for (int attempt = 1; ; attempt++) {
             var watch = new Watch();
             Options options = options(login, heard, more, watch);
+            LOG.debug("Connecting to {}, attempt {}", place(heard), attempt);
             long begun = System.nanoTime();
             Threads.start("connect", () -> attempt(options, watch));
             try {
-                return watch.outcome.get();
+                Connection connection = watch.outcome.get();
+                LOG.debug(
+                        "Connected to {} in {} ms",
+                        Messages.plain(connection.getServerInfo().getServerName()),
+                        Duration.ofNanos(System.nanoTime() - begun).toMillis());
+                return connection;
             } catch (InterruptedException e) {
                 watch.outcome.cancel(false); // a connection that is established later is closed
                 throw Threads.interrupted(QueryFault.unreachable("Interrupted while connecting."));
             } catch (ExecutionException e) {
                 boolean rejected = e.getCause() instanceof AuthenticationException || watch.refused();
+                LOG.debug(
+                        "Connecting failed; credentials rejected: {}, authentication timed out: {}",
+                        rejected,
+                        watch.timedOut());
                 if (!rejected && !watch.timedOut()) {
                     throw fault(login, heard, e.getCause(), watch);
                 }

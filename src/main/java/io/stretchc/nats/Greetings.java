@@ -8,12 +8,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Collects the greetings at several URLs in parallel. The results are in the order of the URLs, with one for each IP
  * address of a host name.
  */
 public final class Greetings {
+    private static final Logger LOG = LoggerFactory.getLogger(Greetings.class);
     private static final Duration LONGEST = Greeting.PATIENCE.multipliedBy(2);
 
     private static final Duration ALLOWANCE = Duration.ofMillis(200);
@@ -71,6 +74,13 @@ public final class Greetings {
     }
 
     private synchronized void came(int at, int place, Greeting greeting) {
+        // A URL that cannot be parsed may have a password in an unexpected position.
+        String address = greeting.failure() == Greeting.Failure.INVALID_ADDRESS ? "an invalid URL" : greeting.place();
+        LOG.debug(
+                "Greeting from {} after {} ms: {}",
+                address,
+                Duration.ofNanos(System.nanoTime() - begun).toMillis(),
+                greeting.info() == null ? greeting.silence() : "received");
         heard.get(at)[place] = greeting;
         awaited--;
         if (greeting.info() != null) {

@@ -19,9 +19,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The JetStream API of one account, with retries, because a cluster does not respond during elections. */
 public record JetStreams(Connection connection, String apiPrefix) {
+    private static final Logger LOG = LoggerFactory.getLogger(JetStreams.class);
     private static final Duration ANSWER = Duration.ofSeconds(4);
     private static final long RETRY_PAUSE_MILLIS = 300;
     private static final int FIRST_SERVER_ERROR_STATUS = 500;
@@ -98,6 +101,7 @@ public record JetStreams(Connection connection, String apiPrefix) {
             try {
                 return request.make();
             } catch (JetStreamApiException e) {
+                LOG.debug("{}: error {}/{}", what, e.getErrorCode(), e.getApiErrorCode());
                 why = Messages.plain(String.valueOf(e.getErrorDescription()));
                 if (e.getErrorCode() < FIRST_SERVER_ERROR_STATUS
                         || e.getApiErrorCode() == ErrorCode.NOT_ENABLED_FOR_ACCOUNT.number()) {
@@ -105,6 +109,7 @@ public record JetStreams(Connection connection, String apiPrefix) {
                             what + " was refused by the cluster: " + why + " (" + e.getApiErrorCode() + ").");
                 }
             } catch (IOException | IllegalStateException e) {
+                LOG.debug("{}: no reply", what);
                 why = "there is no answer";
             }
             if (System.nanoTime() > end) {

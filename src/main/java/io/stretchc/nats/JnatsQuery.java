@@ -115,6 +115,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
     private List<String> collect(
             String subject, String payload, Duration quiet, Duration deadline, Predicate<String> alone)
             throws QueryFault {
+        RequestLog log = RequestLog.start(subject(subject), payload);
         long begin = System.nanoTime();
         long end = begin + deadline.toNanos();
         return alive(() -> {
@@ -132,6 +133,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
                     long left = Math.min(Math.max(quiet.toNanos(), now - begin), end - now);
                     message = left <= 0 || alone.test(answer) ? null : replies.nextMessage(Duration.ofNanos(left));
                 }
+                log.finish(all);
                 return all;
             } finally {
                 if (replies.isActive()) {
@@ -164,6 +166,18 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
     /** Keeps waiting while any large reply makes progress, because this one may be queued behind it. */
     @Override
     public Reply ask(String subject, String payload, Duration deadline, BooleanSupplier futile) throws QueryFault {
+        RequestLog log = RequestLog.start(subject(subject), payload);
+        try {
+            Reply reply = request(subject, payload, deadline, futile);
+            log.finish(reply);
+            return reply;
+        } catch (QueryFault e) {
+            log.finish("connection closed or interrupted");
+            throw e;
+        }
+    }
+
+    private Reply request(String subject, String payload, Duration deadline, BooleanSupplier futile) throws QueryFault {
         int breaks = pulse.breaks();
         long begin = System.nanoTime();
         return alive(() -> {

@@ -8,6 +8,7 @@ import io.nats.client.api.Source;
 import io.nats.client.support.Status;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.backups.store.TransferException;
+import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.diag.Messages;
@@ -166,8 +167,17 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
     }
 
     private Message ask(String subject, String payload, Duration patience) throws TransferException {
-        return await(
-                connection.requestWithTimeout(subject, payload.getBytes(StandardCharsets.UTF_8), patience), patience);
+        RequestLog log = RequestLog.start(subject, payload);
+        try {
+            Message reply = await(
+                    connection.requestWithTimeout(subject, payload.getBytes(StandardCharsets.UTF_8), patience),
+                    patience);
+            log.finish(new ClusterQuery.Reply.Answer(JetStreams.text(reply)));
+            return reply;
+        } catch (TransferException e) {
+            log.finish("no reply");
+            throw e;
+        }
     }
 
     private static Message await(CompletableFuture<Message> reply, Duration patience) throws TransferException {

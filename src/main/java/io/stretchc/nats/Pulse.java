@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Detects an unresponsive server from the traffic on a connection, and reconnects to another. Outstanding pings are no
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class Pulse extends NoOpStatistics {
     /** The interval of pings, which keep traffic flowing on an idle connection. */
     static final Duration PING = Duration.ofSeconds(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Pulse.class);
 
     private static final long SILENCE = Duration.ofSeconds(3).toNanos();
 
@@ -69,6 +73,7 @@ final class Pulse extends NoOpStatistics {
     public void incrementReconnects() {
         heard = System.nanoTime();
         breaks.incrementAndGet();
+        LOG.debug("Reconnected; replies that were in flight are lost");
     }
 
     /** Called for each ping, and so serves as the timer of the idle check. */
@@ -84,6 +89,7 @@ final class Pulse extends NoOpStatistics {
     }
 
     private void leave(Connection silent) {
+        LOG.debug("The connected server is unresponsive; reconnecting");
         try {
             silent.forceReconnect(ForceReconnectOptions.builder().forceClose().build());
         } catch (InterruptedException e) {

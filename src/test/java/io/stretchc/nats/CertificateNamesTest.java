@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** For which hosts a certificate is, as the nats CLI judges it. */
+/** Host name verification follows the rules of the nats CLI. */
 final class CertificateNamesTest {
     private static final CertificateNames NAMES = new CertificateNames(
             List.of("n1.example.com", "*.eu.example.com", "*x.example.com", "10.0.0.9"),

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Contexts as the nats CLI keeps them. */
+/** Reads contexts in the format of the nats CLI. */
 final class ContextsTest {
     @TempDir
     private Path home = Path.of("");
@@ -63,7 +63,6 @@ final class ContextsTest {
         assertThat(contexts.load("token").credentials()).isEqualTo(new Credentials.Token("justatoken"));
     }
 
-    /** A token is a field of its own, so that a user without a password is a user. */
     @Test
     void aUserNeedsNoPassword() throws Exception {
         context("a", "{\"user\":\"u\",\"token\":\"t\"}");

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 
-/** A login that ends is told while it still works. */
+/** The warning about a JWT that expires soon. */
 final class CredentialsTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is made of the first line that an address says, over real sockets of the loopback interface. */
+/** Reads greetings from fake servers on the loopback interface. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class GreetingsTest {
     private final List<ServerSocket> listening = new ArrayList<>();
@@ -39,7 +39,7 @@ class GreetingsTest {
 
         assertThat(greeting.speaker()).contains(new ClusterQuery.Doorkeeper("NABC", "us_1", "STRETCH", "2.10.27"));
         assertThat(greeting.verifies()).isTrue();
-        assertThat(greeting.silence()).isEmpty();
+        assertThat(greeting.failure()).isNull();
     }
 
     @Test
@@ -72,13 +72,13 @@ class GreetingsTest {
         Greeting greeting = greet(saying(line));
 
         assertThat(greeting.speaker()).isEmpty();
-        assertThat(greeting.silence()).contains("not from a nats-server");
+        assertThat(greeting.failure()).isEqualTo(Greeting.Failure.NOT_NATS);
     }
 
-    /** It is given up after 64 KB. */
+    /** Reading stops after 64 KB. */
     @Test
     void aLineWithoutEndIsNoServer() throws Exception {
-        assertThat(greet(saying("x".repeat(1_000_000))).silence()).contains("not from a nats-server");
+        assertThat(greet(saying("x".repeat(1_000_000))).failure()).isEqualTo(Greeting.Failure.NOT_NATS);
     }
 
     @Test
@@ -86,10 +86,9 @@ class GreetingsTest {
         Greeting greeting = greet(saying(""));
 
         assertThat(greeting.speaker()).isEmpty();
-        assertThat(greeting.silence()).contains("broke");
+        assertThat(greeting.failure()).isEqualTo(Greeting.Failure.BROKEN);
     }
 
-    /** Nobody waits for a server that greets late, but it is not taken for a dead one. */
     @Test
     void aLateGreetingIsStillHeard() throws Exception {
         var asked = new CountDownLatch(1);
@@ -105,13 +104,14 @@ class GreetingsTest {
                 .containsExactly("NLATE", "NPROMPT");
     }
 
-    /** The connection is taken by the kernel, and nobody speaks, as of a server that is stopped. */
+    /** The kernel accepts the connection and nothing is sent, as with a suspended server. */
     @Test
     void whoeverSaysNothingIsWaitedForTwoSeconds() throws Exception {
         var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         listening.add(socket);
 
-        assertThat(greet("nats://127.0.0.1:" + socket.getLocalPort()).silence()).contains("nothing is sent");
+        assertThat(greet("nats://127.0.0.1:" + socket.getLocalPort()).failure())
+                .isEqualTo(Greeting.Failure.NOTHING_SENT);
     }
 
     @Test
@@ -120,19 +120,19 @@ class GreetingsTest {
         int port = socket.getLocalPort();
         socket.close();
 
-        assertThat(greet("nats://127.0.0.1:" + port).silence()).contains("refused");
+        assertThat(greet("nats://127.0.0.1:" + port).failure()).isEqualTo(Greeting.Failure.REFUSED);
     }
 
     @Test
     void whatIsNoAddressIsNotConnectedTo() throws Exception {
-        assertThat(greet("http://127.0.0.1:4222").silence()).contains("address");
+        assertThat(greet("http://127.0.0.1:4222").failure()).isEqualTo(Greeting.Failure.INVALID_ADDRESS);
     }
 
     private static Greeting greet(String url) {
         return Greetings.at(List.of(url)).all().get(0);
     }
 
-    /** An address at which these words are said to the one who comes, and then no more. */
+    /** Starts a server that sends the text to one client and then closes; returns its URL. */
     private String saying(String words) throws IOException {
         return saying(words, new CountDownLatch(0));
     }
@@ -146,7 +146,7 @@ class GreetingsTest {
                 begin.await();
                 out.write(words.getBytes(StandardCharsets.UTF_8));
             } catch (IOException | InterruptedException e) {
-                // the guest has heard enough
+                // the client has disconnected
             }
         });
         thread.setDaemon(true);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Keys of every form that openssl writes. */
+/** Parses keys in every format that openssl writes. */
 final class PemTest {
     @TempDir
     private Path directory = Path.of("");

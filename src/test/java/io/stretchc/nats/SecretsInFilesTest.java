@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nats.client.NKey;
-import io.stretchc.lab.process.LabPlan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,9 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Creds, seeds and passwords in files, and the references of contexts to them; no fault shows a secret. */
+/** Reads creds, seeds and passwords from files and references. No error message may show a secret. */
 class SecretsInFilesTest {
-    private static final String SEED = KeyFiles.freshUser().seed();
+    private static final String SEED = KeyFiles.generateUserNkey().seed();
 
     private static final String CREDS = """
             -----BEGIN NATS USER JWT-----
@@ -53,7 +52,7 @@ class SecretsInFilesTest {
         assertThat(KeyFiles.nkey("# of the operator\n" + SEED + "\n", "f")).isEqualTo(new Credentials.NkeySeed(SEED));
     }
 
-    /** Those of accounts and operators, which begin with SA and SO, are none of a user. */
+    /** The seeds of accounts and operators begin with SA and SO. */
     @Test
     void aSeedOfAnAccountIsRefused() throws Exception {
         String account = "SA" + SEED.substring(2);
@@ -144,10 +143,9 @@ class SecretsInFilesTest {
         assertThat(References.shown("~/user.creds")).isEqualTo("~/user.creds");
     }
 
-    /** The server holds the public key, and the nonce that it made. */
     @Test
     void aKeySignsWhatTheServerAsks() throws Exception {
-        LabPlan.Key pair = KeyFiles.freshUser();
+        UserNkey pair = KeyFiles.generateUserNkey();
         var login = new KeyLogin(KeyLogin.key(" " + pair.seed() + "\n"), null);
         byte[] nonce = "nonce".getBytes(StandardCharsets.UTF_8);
 

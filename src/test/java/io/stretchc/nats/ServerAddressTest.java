@@ -9,7 +9,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Addresses of servers as people write them. */
 class ServerAddressTest {
     @ParameterizedTest
     @CsvSource({
@@ -50,7 +49,7 @@ class ServerAddressTest {
                 .doesNotContain("pass-word");
     }
 
-    /** Servers that only the cluster names have no login in their addresses. */
+    /** URLs that the cluster announces contain no credentials. */
     @Test
     void aLoginInsideAnAddressIsForAllServers() {
         var login = new Login(List.of("nats://a%40b:p+%3A1@h1:4333", "tls://h2"), "other", "password");

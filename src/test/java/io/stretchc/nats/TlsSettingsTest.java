@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS from files that openssl made, by handshakes over the loopback interface. */
+/** Performs handshakes on the loopback interface, with files that openssl created. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class TlsSettingsTest {
     @TempDir
@@ -54,7 +54,6 @@ class TlsSettingsTest {
         assertThatThrownBy(() -> handshake(server, client)).isInstanceOf(SSLException.class);
     }
 
-    /** Where a server wants a certificate and none is given, it ends the connection. */
     @Test
     void withoutACertificateNoneIsShown() throws Exception {
         TlsFiles server = files("client.crt", "server.crt", "server.key");
@@ -110,7 +109,7 @@ class TlsSettingsTest {
         return name == null ? null : directory.resolve(name).toString();
     }
 
-    /** Who came, and at whom, as each saw the other's certificate. */
+    /** Returns the subjects of the certificates that the server and the client received. */
     private static String handshake(TlsFiles serverFiles, TlsFiles clientFiles) throws Exception {
         try (var server = (SSLServerSocket) TlsSettings.context(serverFiles)
                 .getServerSocketFactory()

@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,7 @@ final class ArchiveReaderTest {
     @Test
     void everyOtherFileIsOneSentence() throws IOException {
         byte[] bytes = Files.readAllBytes(GATHERED);
-        Path cut = Files.write(directory.resolve("cut.zip"), java.util.Arrays.copyOf(bytes, bytes.length / 2));
+        Path cut = Files.write(directory.resolve("cut.zip"), Arrays.copyOf(bytes, bytes.length / 2));
         Path text = Files.writeString(directory.resolve("text.zip"), "no zip");
         Path empty = zip("empty.zip", Map.of());
         Path odd = zip("odd.zip", Map.of(MANIFEST, "{\"../../etc\": 7, \"x\": []}"));
@@ -90,7 +91,9 @@ final class ArchiveReaderTest {
 
         ClusterSnapshot snapshot = ArchiveReader.read(file, Expected.NOTHING);
 
-        assertThat(snapshot.gaps()).anyMatch(g -> g.reason().contains("damaged"));
+        assertThat(snapshot.gaps())
+                .anyMatch(
+                        g -> g.isAboutServer(new ServerName("a")) && g.reason().contains("damaged"));
         assertThat(snapshot.servers().get(0).jetstream()).isEqualTo(ServerState.JetStream.UNKNOWN);
     }
 

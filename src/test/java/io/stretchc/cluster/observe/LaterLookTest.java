@@ -13,13 +13,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** A leader {@code a} and a replica {@code b} that it never reports as current, at every look. */
+/** Probes a follower {@code b} that its leader {@code a} never reports as current. */
 final class LaterLookTest {
     /**
-     * The servers at each look.
+     * Two servers whose positions depend on the number of the observation.
      *
-     * @param leader how far the leader is: the last sequence, the last delivery and ack, the last entry of the meta group
-     * @param replica the same of the replica; negative if it does not answer again
+     * @param leader the leader's position, used for the stream, its consumer and the meta group
+     * @param replica the follower's position; negative if it does not respond
      */
     private record World(IntUnaryOperator leader, IntUnaryOperator replica, Map<String, AtomicInteger> asked)
             implements Snapshots.Answers {

@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/**
- * Six servers with any number of R3 streams, each with a durable consumer, as nats-server 2.12 describes them: the
- * input of an observation of that size.
- */
+/** Fakes the replies of six servers on nats-server 2.12 with any number of R3 streams, each with a durable consumer. */
 public record ManyStreams(int streams) implements Snapshots.Answers {
     private static final int SERVERS = 6;
 

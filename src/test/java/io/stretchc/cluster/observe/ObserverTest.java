@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Observes answers as servers of several versions give them, and answers that no server gives. */
+/** Observes fake clusters that reply as servers of several versions do, or with malformed data. */
 final class ObserverTest {
     private record World(List<String> ping, Map<String, String> jsz) implements Snapshots.Answers {
         @Override
@@ -103,7 +103,7 @@ final class ObserverTest {
         assertThat(snapshot.streams().get(0).config().json()).doesNotContain("not shown");
         assertThat(file.toString(StandardCharsets.UTF_8))
                 .contains("{\"metadata\":{\"token\":\"(a secret, not shown)\"},\"num_replicas\":2}");
-        assertThat(snapshot.gaps()).extracting(Gap::subject).contains("stream A/S");
+        assertThat(snapshot.gaps()).extracting(Gap::kind).contains(Gap.Kind.STREAM);
     }
 
     @Test
@@ -114,7 +114,7 @@ final class ObserverTest {
         assertThat(snapshot.servers())
                 .extracting(ServerState::jetstream)
                 .containsExactly(JetStream.ENABLED, JetStream.UNKNOWN);
-        assertThat(snapshot.gaps()).extracting(Gap::subject).containsExactly("server b");
+        assertThat(snapshot.gaps()).singleElement().matches(g -> g.isAboutServer(new ServerName("b")));
     }
 
     @Test
@@ -136,7 +136,10 @@ final class ObserverTest {
                     Snapshots.of(new World(List.of(ping("a"), "rubbish", "{\"server\":7}"), Map.of("Na", garbage)));
 
             assertThat(snapshot.servers()).as(garbage).hasSize(1);
-            assertThat(snapshot.gaps()).as(garbage).extracting(Gap::subject).contains("census", "server a");
+            assertThat(snapshot.gaps())
+                    .as(garbage)
+                    .anyMatch(g -> g.kind() == Gap.Kind.OTHER)
+                    .anyMatch(g -> g.isAboutServer(new ServerName("a")));
         }
     }
 
@@ -158,7 +161,10 @@ final class ObserverTest {
 
             @Override
             public String answer(String server, String what, String payload) {
-                return what.equals("JSZ") ? server.equals("Na") ? led : jsz("b", "a", "") : "";
+                if (!what.equals("JSZ")) {
+                    return "";
+                }
+                return server.equals("Na") ? led : jsz("b", "a", "");
             }
 
             @Override
@@ -171,7 +177,7 @@ final class ObserverTest {
         assertThat(Snapshots.of(world).servers()).extracting(ServerState::name).contains(new ServerName("b"));
     }
 
-    /** A server that died a second ago: its leader counts on it for one more, and two looks are enough. */
+    /** The last heartbeat is 1.2 s old, so it vouches for the server for another 0.8 s. */
     @Test
     void aServerThatTheLeaderHeardLatelyIsAwaitedNoLongerThanThat() throws QueryFault {
         String led = jsz("a", "a", "")
@@ -204,7 +210,6 @@ final class ObserverTest {
         assertThat(censuses).hasValue(2);
     }
 
-    /** Each further look would take as long. */
     @Test
     void aRequestThatNobodyAnswersIsAwaitedForLongOnlyOnce() throws QueryFault {
         var now = new AtomicReference<>(Instant.EPOCH);
@@ -246,7 +251,7 @@ final class ObserverTest {
         assertThat(limits).containsExactly(Duration.ofSeconds(8), Duration.ofSeconds(3));
     }
 
-    /** Behind a busy link, an answer comes after the census. */
+    /** Behind a busy link, a reply can arrive after the ping has timed out. */
     @Test
     void aServerThatGreetsAndAnswersLateIsAskedAgain() throws QueryFault {
         var world = new Snapshots.Answers() {
@@ -275,7 +280,10 @@ final class ObserverTest {
                 .containsExactly(JetStream.ENABLED, JetStream.ENABLED);
     }
 
-    /** As with {@code max_pending: 2MB}: the long answer breaks the connection each time, and a short one comes through. */
+    /**
+     * As with {@code max_pending: 2MB}: the large reply breaks the connection each time, and the short one gets
+     * through.
+     */
     @Test
     void anAnswerThatBreaksTheConnectionLeavesItsServerUnheard() throws QueryFault {
         var world = new Snapshots.Answers() {
@@ -302,7 +310,8 @@ final class ObserverTest {
         assertThat(seen.unheard()).containsExactly(new ServerName("b"));
         assertThat(seen.meta().now().leader()).isEqualTo(new ServerName("b"));
         assertThat(seen.gaps())
-                .anyMatch(g -> g.subject().equals("server b") && g.reason().contains("max_pending"));
+                .anyMatch(
+                        g -> g.isAboutServer(new ServerName("b")) && g.reason().contains("max_pending"));
     }
 
     @Test
@@ -379,7 +388,7 @@ final class ObserverTest {
                         .contains("\"accounts\":{\"CORE\":{},\"IDLE\":{\"jetstream\":true}}"));
     }
 
-    /** A suspended server keeps its connections (SIGSTOP, 2.10.27): another connection can help, another login cannot. */
+    /** A suspended server keeps its connections (SIGSTOP, 2.10.27), so other credentials would not help. */
     @Test
     void aConnectedServerThatSaysNothingIsNoWrongLogin() {
         assertThat(fault(new ClusterQuery.Reply.TimedOut()))
@@ -442,7 +451,7 @@ final class ObserverTest {
         }
     }
 
-    /** 2.10.27 tells nothing of the origin of a mirror that copies nothing any more. */
+    /** 2.10.27 reports no origin for a mirror that has stopped copying. */
     @Test
     void aMirrorWithoutNewsOfItsOriginHasNotHeardOfIt() throws QueryFault {
         String mirror =
@@ -454,7 +463,7 @@ final class ObserverTest {
                 .containsExactly(new StreamState.Origin("O", 0, null, null));
     }
 
-    /** 2.10.27 told a lag of zero for hours, and copied nothing. */
+    /** 2.10.27 reported a lag of zero for hours while it copied nothing. */
     @Test
     void whatACopyLacksCountsWhateverItsLeaderTells() throws QueryFault {
         String streams = "{\"id\":\"A\",\"stream_detail\":["
@@ -485,10 +494,10 @@ final class ObserverTest {
                 .allMatch(s -> s.now().copies().size() == 1)
                 .extracting(StreamState::account)
                 .contains("acc000", "acc144");
-        assertThat(snapshot.gaps()).extracting(Gap::subject).doesNotContain("server a");
+        assertThat(snapshot.gaps()).noneMatch(g -> g.isAboutServer(new ServerName("a")));
     }
 
-    /** Two servers with a copy of a stream; the follower is asked after messages arrived that the leader has too. */
+    /** Two replicas of a stream. The follower is queried after further messages have arrived. */
     private record Arriving(AtomicInteger asked, int later) implements Snapshots.Answers {
         @Override
         public List<String> ping() {
@@ -501,7 +510,10 @@ final class ObserverTest {
                 return "{}";
             }
             String name = server.substring(1);
-            long last = name.equals("b") ? 20 : asked.getAndIncrement() % 2 == 0 ? 10 : later;
+            long last = 20;
+            if (name.equals("a")) {
+                last = asked.getAndIncrement() % 2 == 0 ? 10 : later;
+            }
             return "{\"server\":" + ObserverTest.server(name, "2.10.27")
                     + ",\"data\":{\"accounts\":1,\"account_details\":[{\"id\":\"A\",\"stream_detail\":[{\"name\":\"S\","
                     + "\"config\":{\"num_replicas\":2},\"state\":{\"messages\":" + last + ",\"last_seq\":" + last
@@ -537,7 +549,7 @@ final class ObserverTest {
                 .matches(c -> c.server().text().equals("b"));
     }
 
-    /** A server without a meta leader, whose log goes on after its saved state. */
+    /** A server without a meta leader, whose Raft log has entries after its last Raft snapshot. */
     private record Leaderless(String version) implements Snapshots.Answers {
         @Override
         public List<String> ping() {
@@ -611,7 +623,7 @@ final class ObserverTest {
         ClusterSnapshot snapshot = withAccount(new ClusterQuery.Reply.Answer("{\"total\":1,\"consumers\":[\"c1\"]}"));
 
         assertThat(snapshot.streams().get(0).consumers()).containsExactly(ConsumerState.unseen("c1"));
-        assertThat(snapshot.gaps()).extracting(Gap::subject).doesNotContain("account A");
+        assertThat(snapshot.gaps()).noneMatch(g -> g.isAboutAccount("A"));
     }
 
     @Test
@@ -619,10 +631,6 @@ final class ObserverTest {
         ClusterSnapshot snapshot = withAccount(new ClusterQuery.Reply.TimedOut());
 
         assertThat(snapshot.streams().get(0).consumers()).isEmpty();
-        assertThat(snapshot.gaps())
-                .contains(new Gap(
-                        "account A",
-                        "the consumers of 1 stream with a silent replica could not be listed, so those without a copy"
-                                + " on an answering server cannot be seen"));
+        assertThat(snapshot.gaps()).anyMatch(g -> g.isAboutAccount("A"));
     }
 }

@@ -8,7 +8,7 @@ import io.stretchc.platform.json.JsonText;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Answers of servers to a ping, reduced to the fields that are read. */
+/** Parses server replies that are reduced to the fields that are read. */
 final class ServerAnswerTest {
     @Test
     void onlyAServerThatKnowsOfNoOtherIsAlone() {

@@ -78,7 +78,7 @@ class ServerPingMonitorTest {
         }
     }
 
-    /** Hand-made servers: a dead one swallows the first request, and nobody listens for the next. */
+    /** Fake servers. A dead one swallows the first request, and has no responder for the next. */
     private static final class Servers implements ClusterQuery {
         final List<String> asked = new ArrayList<>();
         final TreeSet<String> dead = new TreeSet<>();

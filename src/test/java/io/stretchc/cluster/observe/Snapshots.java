@@ -7,29 +7,28 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Observes a cluster whose answers a test provides. */
+/** Observes fake clusters. */
 public final class Snapshots {
     private static final Timeouts SHORT =
             new Timeouts(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofSeconds(5), Duration.ofSeconds(5), 2);
 
     private Snapshots() {}
 
-    /** Observes the cluster. */
     public static ClusterSnapshot of(ClusterQuery system) throws QueryFault {
         return of(system, new TreeMap<>());
     }
 
-    /** Observes the cluster, with logins to accounts. */
+    /** Observes a cluster with connections to other accounts. */
     static ClusterSnapshot of(ClusterQuery system, SortedMap<String, ClusterQuery> accounts) throws QueryFault {
         return new Observer(system, accounts, SHORT, InstantSource.system()).observe(Expected.NOTHING);
     }
 
-    /** A cluster that makes each answer when it is asked for it. */
+    /** A fake cluster that computes each reply on demand. */
     public interface Answers extends ClusterQuery {
-        /** The answers of all servers to a ping. */
+        /** Returns the replies of all servers to a ping. */
         List<String> ping();
 
-        /** The answer of one server; empty if none comes in time. */
+        /** Returns one server's reply to a monitoring request; empty for a timeout. */
         String answer(String server, String what, String payload);
 
         @Override

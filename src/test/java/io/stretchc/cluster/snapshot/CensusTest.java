@@ -8,7 +8,6 @@ import io.stretchc.language.topology.ServerVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Compares the servers that answer with those that should. */
 final class CensusTest {
     private static final Census.Roll ROLL =
             new Census.Roll("C", List.of(name("a"), name("b")), List.of(name("arbiter")));
@@ -17,7 +16,21 @@ final class CensusTest {
         return new ServerName(text);
     }
 
-    private static ServerState server(String name, String id, String cluster, String version, boolean greeted) {
+    private static ServerState responding(String name, String id, String cluster, String version) {
+        return server(
+                name,
+                cluster,
+                version,
+                JetStream.ENABLED,
+                new ServerState.Now(id, "2026-01-01T00:00:00Z", null, null, 0, 0));
+    }
+
+    private static ServerState greetingOnly(String name, String id, String cluster, String version) {
+        return server(name, cluster, version, JetStream.UNKNOWN, new ServerState.Now(id, null, null, null, 0, 0));
+    }
+
+    private static ServerState server(
+            String name, String cluster, String version, JetStream jetStream, ServerState.Now now) {
         return new ServerState(
                 name(name),
                 "p",
@@ -26,8 +39,8 @@ final class CensusTest {
                 null,
                 null,
                 List.of(),
-                greeted ? JetStream.UNKNOWN : JetStream.ENABLED,
-                new ServerState.Now(id, greeted ? null : "2026-01-01T00:00:00Z", null, null, 0, 0));
+                jetStream,
+                now);
     }
 
     private static ClusterSnapshot snapshot(ServerState... servers) {
@@ -39,11 +52,11 @@ final class CensusTest {
     void saysWhoIsMissingWhoIsTooManyAndWhoIsTwice() {
         Census census = Census.of(
                 snapshot(
-                        server("a", "1", "C", "2.10.0", false),
-                        server("a", "2", "C", "2.8.4", false),
-                        server("arbiter", "3", "C", "2.10.0", false),
-                        server("x", "4", "C", "2.10.0", false),
-                        server("leaf", "5", "LEAF", "2.10.0", false)),
+                        responding("a", "1", "C", "2.10.0"),
+                        responding("a", "2", "C", "2.8.4"),
+                        responding("arbiter", "3", "C", "2.10.0"),
+                        responding("x", "4", "C", "2.10.0"),
+                        responding("leaf", "5", "LEAF", "2.10.0")),
                 ROLL);
 
         assertThat(census.missing()).containsExactly(name("b"));
@@ -57,9 +70,9 @@ final class CensusTest {
 
     @Test
     void aClusterThatAnswersBesideThisOneIsConnectedToIt() {
-        ServerState own = server("a", "1", "C", "2.10.0", false);
-        ServerState other = server("o", "9", "OTHER", "2.10.0", false);
-        ServerState greeted = server("o", "9", "OTHER", "2.10.0", true);
+        ServerState own = responding("a", "1", "C", "2.10.0");
+        ServerState other = responding("o", "9", "OTHER", "2.10.0");
+        ServerState greeted = greetingOnly("o", "9", "OTHER", "2.10.0");
 
         assertThat(Census.of(snapshot(own, other), ROLL).connected()).containsExactly("OTHER");
         assertThat(Census.of(snapshot(own, other), ROLL).twoClusters()).isFalse();
@@ -73,7 +86,7 @@ final class CensusTest {
 
     @Test
     void aServerThatIsNotReachedThroughItsOwnClusterIsCutOff() {
-        Census census = Census.of(snapshot(server("b", "9", "C", "2.10.0", true)), ROLL);
+        Census census = Census.of(snapshot(greetingOnly("b", "9", "C", "2.10.0")), ROLL);
 
         assertThat(census.cutOff()).containsExactly(name("b"));
         assertThat(census.twoClusters()).isFalse();

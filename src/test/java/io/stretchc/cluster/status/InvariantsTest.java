@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each invariant holds in a healthy cluster, and is broken by its own fault. */
+/** Each invariant holds in a healthy cluster, and is violated by the defect that it describes. */
 final class InvariantsTest {
     private static final String NEEDS_4 = ",\"metadata\":{\"_nats.req.level\":\"4\"}";
 
@@ -49,6 +49,13 @@ final class InvariantsTest {
         return findings.stream()
                 .filter(f -> f.verdict() == verdict)
                 .map(f -> f.invariant() + " " + f.subject() + ": " + f.evidence())
+                .toList();
+    }
+
+    private static List<Invariant> invariants(List<Finding> findings, Verdict verdict) {
+        return findings.stream()
+                .filter(f -> f.verdict() == verdict)
+                .map(Finding::invariant)
                 .toList();
     }
 
@@ -110,7 +117,7 @@ final class InvariantsTest {
                 spoilt(w -> w.stream("foo").ackFloor = 9),
                 spoilt(w -> w.stream("foo").origins.add(new StreamState.Origin("orders", 0, null, null))),
                 spoilt(w -> w.stream("foo").more = NEEDS_4))) {
-            told(judge(world), Verdict.BROKEN).forEach(t -> broken.add(Invariant.valueOf(t.substring(0, 5))));
+            broken.addAll(invariants(judge(world), Verdict.BROKEN));
         }
 
         assertThat(broken)
@@ -235,7 +242,6 @@ final class InvariantsTest {
                 "2026-01-01T00:00:00Z", List.of(routes), List.of(), null, certificate, 0, List.of());
     }
 
-    /** What will stop a cluster soon is told before it does, by `verify` and by `status`. */
     @ParameterizedTest
     @MethodSource("outlook")
     void whatWillStopTheClusterSoonIsTold(ProblemKind reason, String code, String text, Consumer<World> fault) {
@@ -247,7 +253,7 @@ final class InvariantsTest {
         assertThat(Stream.concat(status.troubles().stream(), status.faults().stream())
                         .map(Problem::reason))
                 .containsExactly(reason);
-        // neither command sends people to the other: both say what to do
+        // Both commands give the remedy; neither just refers to the other.
         assertThat(status.next()).extracting(NextStep::command).containsOnlyNulls();
         assertThat(Invariants.needPlan(World.TOPOLOGY, world.look())).isFalse();
     }
@@ -259,7 +265,7 @@ final class InvariantsTest {
         assertThat(Invariants.needPlan(World.TOPOLOGY, tagless.look())).isTrue();
     }
 
-    /** What renews certificates does so about then, so a nightly {@code verify} must not fail for it. */
+    /** Automatic renewal happens about then, so a scheduled {@code verify} must not fail. */
     @Test
     void aCertificateThatEndsWithinAMonthIsAWarningAndBreaksNothing() {
         World world = World.healthy();
@@ -273,7 +279,6 @@ final class InvariantsTest {
                         "Certificates end within 30 days, the first on 2026-01-20, on `us_1`."));
     }
 
-    /** The two clusters of the topology that are linked to this one are away. */
     @Test
     void aLinkedClusterThatIsNotConnectedIsTold() throws IOException {
         ResolvedTopology linked = Topologies.resolve(Files.readString(Path.of("topologies/leaf.yaml")));
@@ -392,7 +397,7 @@ final class InvariantsTest {
         assertThat(broken(world)).contains("IV206 stream APP/foo: The tag `unique:us_2` is shared by `us_1`, `us_2`.");
 
         world.stream("foo").placement = List.of("unique:us_2");
-        assertThat(broken(world)).noneMatch(b -> b.startsWith("IV206"));
+        assertThat(invariants(judge(world), Verdict.BROKEN)).doesNotContain(Invariant.IV206);
     }
 
     @Test
@@ -413,11 +418,11 @@ final class InvariantsTest {
     @Test
     void copiesOfAnEmptyStreamAreEqual() {
         World world = spoilt(w -> w.stream("foo").messages.replaceAll((s, n) -> 0L));
-        world.stream("foo").members = new java.util.ArrayList<>(List.of("emea_3", "us_1", "us_3"));
+        world.stream("foo").members = new ArrayList<>(List.of("emea_3", "us_1", "us_3"));
         world.stream("foo").leader = "us_3";
         world.stream("foo").messages.putAll(Map.of("emea_3", 0L, "us_3", 0L));
 
-        assertThat(told(judge(world, world.look(), null), Verdict.BROKEN)).noneMatch(b -> b.startsWith("IV209"));
+        assertThat(invariants(judge(world, world.look(), null), Verdict.BROKEN)).doesNotContain(Invariant.IV209);
     }
 
     @Test
@@ -427,7 +432,7 @@ final class InvariantsTest {
             w.stream("foo").behind.add("us_1");
         });
 
-        assertThat(told(judge(world, world.look(), null), Verdict.BROKEN)).noneMatch(b -> b.startsWith("IV209"));
+        assertThat(invariants(judge(world, world.look(), null), Verdict.BROKEN)).doesNotContain(Invariant.IV209);
     }
 
     @Test
@@ -465,8 +470,8 @@ final class InvariantsTest {
     void aLostCopyIsNoLossAsLongAsOneIsLeft() {
         ClusterSnapshot since = World.healthy().look();
 
-        assertThat(told(judge(World.healthy().killed("us_1", "us_2", "us_3"), null, since), Verdict.BROKEN))
-                .noneMatch(b -> b.startsWith("IV30"));
+        assertThat(invariants(judge(World.healthy().killed("us_1", "us_2", "us_3"), null, since), Verdict.BROKEN))
+                .noneMatch(Invariant::overTime);
         World gone = spoilt(w -> w.stream("foo").messages.clear());
         assertThat(told(judge(gone, null, since), Verdict.BROKEN))
                 .contains("IV302 stream APP/foo: The stream held messages up to 5, but no copy is left.");
@@ -485,7 +490,7 @@ final class InvariantsTest {
         digests.remove("servers/us_2.conf");
 
         List<Finding> findings = Invariants.judge(new CheckContext(
-                World.TOPOLOGY, world.look(), null, null, new Configurations(digests, Map.of(), false)));
+                World.TOPOLOGY, world.look(), null, null, new Configurations(digests, Map.of(), /* whole= */ false)));
 
         assertThat(told(findings, Verdict.BROKEN))
                 .contains("IV108 server us_1: The server runs the configuration sha256:111111111111, but the compiled"
@@ -493,15 +498,15 @@ final class InvariantsTest {
         assertThat(told(findings, Verdict.UNKNOWN)).containsExactly("IV108 servers: `us_2` has not told its settings.");
     }
 
-    /** Without digests, the settings decide that servers tell, or all settings of the files that they run with. */
+    /** Without digests, the settings are compared: those that servers report, or all of their files. */
     @Test
     void settingsThatDifferAreNamed() {
         World world = World.healthy();
         var differences = new HashMap<ServerName, List<String>>();
         World.TOPOLOGY.backbone().servers().forEach(s -> differences.put(s.name(), List.of()));
-        var same = new Configurations(new TreeMap<>(), Map.copyOf(differences), false);
+        var same = new Configurations(new TreeMap<>(), Map.copyOf(differences), /* whole= */ false);
         differences.put(new ServerName("us_1"), List.of("max_payload", "cluster.pool_size"));
-        var other = new Configurations(new TreeMap<>(), differences, true);
+        var other = new Configurations(new TreeMap<>(), differences, /* whole= */ true);
 
         assertThat(judge(world, same)).noneMatch(f -> f.verdict() != Verdict.HOLDS);
         assertThat(told(judge(world, other), Verdict.BROKEN))

@@ -9,7 +9,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A site that came back under other names. */
+/** A site that was rebuilt under new server names. */
 class ReplacementResolverTest {
     private static World replaced() {
         World world = World.healthy();
@@ -40,12 +40,12 @@ class ReplacementResolverTest {
         var roll = new Census.Roll(
                 cluster.name(),
                 cluster.servers().stream().map(ServerModel::name).toList(),
-                java.util.List.of());
+                List.of());
         assertThat(Census.of(replaced().look(), roll).missing()).isEmpty();
         assertThat(Census.of(replaced().look(), roll).strangers()).isEmpty();
     }
 
-    /** One of them was added after the site had come back before. */
+    /** One server was added after an earlier rebuild of the site. */
     @Test
     void theServersOfASiteMayHaveDifferentGenerations() {
         ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH

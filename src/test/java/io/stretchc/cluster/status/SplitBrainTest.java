@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SplitBrainTest {
-    private static final NextStep REPAIR = new NextStep("Repair the link.", null);
+    private static final NextStep REPAIR = NextStep.manual("Repair the link.");
 
     @Test
     void aPartitionWithStaleLeadersIsNoSplitBrain() {

@@ -16,20 +16,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The name of each state, each problem, and the next steps. */
+/** The state, problems and next steps that {@code status} derives from a snapshot. */
 final class StatusReaderTest {
     private static final String[] US = {"us_1", "us_2", "us_3"};
 
     private static List<String> commands(ClusterStatus status) {
         return status.next().stream()
-                .map(n -> String.valueOf(n.command()))
-                .filter(c -> !c.equals("null"))
+                .flatMap(step -> Stream.ofNullable(step.command()))
                 .toList();
     }
 
-    /** The status while a plan is due. */
+    /** Returns the status with a recommended plan. */
     private static ClusterStatus withPlan(World world) {
-        var due = new NextStep("To be done:", "stretchc plan stretch.yaml -o plan.yaml");
+        var due = NextStep.run(NextStep.Kind.PLAN, "To be done:", "stretchc plan stretch.yaml -o plan.yaml");
         return StatusReader.read(World.TOPOLOGY, world.look(), null, "stretch.yaml", List.of(due));
     }
 
@@ -49,6 +48,7 @@ final class StatusReaderTest {
         assertThat(status.meta().margin()).isEqualTo(2);
         assertThat(status.troubles()).isEmpty();
         assertThat(status.warnings()).isEmpty();
+        assertThat(status.next()).extracting(NextStep::kind).containsExactly(NextStep.Kind.VERIFY);
     }
 
     /** The lost host boots, and its server runs beside the stand-in that took its place. */
@@ -88,6 +88,7 @@ final class StatusReaderTest {
                 .singleElement()
                 .satisfies(n -> assertThat(n.text())
                         .contains("`us_1` on the host `10.1.0.1`, which has run since 2026-01-01T00:00:00Z"));
+        assertThat(status.next()).extracting(NextStep::kind).containsExactly(NextStep.Kind.CHECK_AGAIN);
         assertThat(commands(status)).containsExactly("stretchc status stretch.yaml");
     }
 
@@ -166,7 +167,7 @@ final class StatusReaderTest {
         assertThat(status.next().get(0).text()).startsWith("Copy the store of `emea_1` before you start it");
     }
 
-    /** Members that came back empty never heard of the silent one; those of a new stream have. */
+    /** Members that restarted empty never heard from the unreachable one; those of a new stream have. */
     @Test
     void aNewStreamWithASilentMemberIsNotTakenForAnEmptiedOne() {
         World world = World.healthy().killed("emea_1").claimedBy("emea_2");
@@ -357,7 +358,7 @@ final class StatusReaderTest {
         assertThat(status.troubles().get(0).text()).isEqualTo("`us_1` is 4000 behind.");
     }
 
-    /** It falls behind with every message, so nothing is on the way back. */
+    /** The replica falls further behind with every message, so the cluster is not recovering. */
     @Test
     void aServerWhoseStorageIsAtItsLimitDoesNotCatchUp() {
         World world = World.healthy();
@@ -444,7 +445,7 @@ final class StatusReaderTest {
         assertThat(status.next()).extracting(NextStep::text).noneMatch(t -> t.contains("backup"));
     }
 
-    /** As after a return from 2.15.1 to 2.12.15. */
+    /** As after a downgrade from 2.15.1 to 2.12.15. */
     @Test
     void aStreamThatIsNotServedIsNeitherRestoredNorDeleted() {
         World world = World.healthy();
@@ -523,7 +524,7 @@ final class StatusReaderTest {
         assertThat(reasons(world.killed("us_3").status())).contains(ProblemKind.NO_COPY);
     }
 
-    /** Its answer was late, or broke the connection: a copy that nobody told of is not a copy that is gone. */
+    /** The server's reply was late, or broke the connection. */
     @Test
     void whatAServerDidNotTellIsNotMissing() {
         ClusterStatus some = World.healthy().mute("emea_1").claimedBy("emea_2").status();
@@ -553,7 +554,7 @@ final class StatusReaderTest {
         assertThat(reasons(world.mute("us_3").status())).containsExactly(ProblemKind.NOT_HEARD);
     }
 
-    /** Behind a busy link, answers come late, and the members of its groups go on hearing it. */
+    /** Behind a busy link, replies to us are late while Raft heartbeats still arrive. */
     @Test
     void aServerThatTheMetaLeaderHearsIsNeitherSilentNorCutOff() {
         for (World world :
@@ -588,7 +589,7 @@ final class StatusReaderTest {
         assertThat(reasons(status)).containsExactly(ProblemKind.ONE_SITE);
     }
 
-    /** A recovery gave it the tag of one site, and no plan knows which placement it had. */
+    /** A recovery placed the stream in one site, and its original placement is not recorded. */
     @Test
     void aStreamThatIsNotDeclaredAndMayOnlyBeInOneSiteIsNamedWithAWayOut() {
         var stream = new World.Stream("us_1", "us_2", "us_3");

@@ -12,7 +12,6 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,7 +141,7 @@ final class TwoSites {
     private static List<Member> group(List<String> names) {
         return names.stream()
                 .map(ServerName::new)
-                .map(n -> new Member(n, n.peerId(), new Member.Now(true, false, 0, Duration.ZERO)))
+                .map(n -> new Member(n, n.peerId(), Member.Now.withoutLag(/* current= */ true)))
                 .toList();
     }
 }

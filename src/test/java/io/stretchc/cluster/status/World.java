@@ -27,8 +27,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hand-made cluster for a test to spoil. It starts as a healthy {@link Topologies#STRETCH}: six servers, led by
- * {@code emea_1}, and the stream {@code foo} on {@code emea_1}, {@code us_1} and {@code us_2} with a consumer.
+ * A mutable fake cluster into which a test introduces defects. It starts as a healthy {@link Topologies#STRETCH}: six
+ * servers, led by {@code emea_1}, and the stream {@code foo} on {@code emea_1}, {@code us_1} and {@code us_2} with a
+ * consumer.
  */
 public final class World {
     public static final ResolvedTopology TOPOLOGY = Topologies.resolve(Topologies.STRETCH);
@@ -46,12 +47,11 @@ public final class World {
     private final List<String> empty = new ArrayList<>();
     private int needed;
 
-    /** For how long the meta leader has not heard of its members; zero if it never did. */
+    /** The time since the meta leader heard from its members; zero if it never did. */
     private Duration heard = Duration.ZERO;
 
     private World() {}
 
-    /** A healthy cluster. */
     public static World healthy() {
         return of(TOPOLOGY).with("foo", new Stream("emea_1", "us_1", "us_2"));
     }
@@ -71,7 +71,7 @@ public final class World {
         return world;
     }
 
-    /** A server as it answers. */
+    /** The state that a server reports. */
     public static final class Server {
         public List<String> tags;
         public String version = "2.10.27";
@@ -79,12 +79,12 @@ public final class World {
         public @Nullable String digest;
         public @Nullable String configured = "2026-01-01T00:00:00Z";
         public @Nullable String settings;
-        /** Its cluster, if it is another one; it votes in the same meta group. */
+        /** Set if it belongs to another cluster that shares the meta group. */
         public @Nullable String cluster;
-        /** The bytes in its storage, which is full unless it has a limit. */
+        /** File storage in use. It is full unless {@link #limit} is higher. */
         public long storage;
 
-        /** The bytes in its memory storage, which then is full. */
+        /** Memory storage in use. Any value above zero makes it full. */
         public long memory;
 
         public long limit;
@@ -95,14 +95,14 @@ public final class World {
         }
     }
 
-    /** A stream with its present state. */
+    /** The state of a stream. */
     public static final class Stream {
         public String account = "APP";
         public @Nullable String leader;
         public List<String> members;
         public List<String> behind = new ArrayList<>();
         public long lag = 4000;
-        /** Members that are some entries behind at every look, and keep up. */
+        /** Members that lag by a few entries but keep up. */
         public List<String> following = new ArrayList<>();
 
         public TreeMap<String, Long> messages = new TreeMap<>();
@@ -111,7 +111,7 @@ public final class World {
         public List<String> subjects = List.of("foo.>");
         public String storage = "file";
         public @Nullable Boolean listed = true;
-        /** The first sequence of each copy. */
+        /** The first sequence of each replica. */
         public long first = 1;
 
         public long ackFloor = 3;
@@ -122,7 +122,7 @@ public final class World {
         public boolean consumer = true;
         public boolean consumerLed = true;
 
-        /** For how long the leader has not heard of the others; zero if it never did. */
+        /** The time since the leader heard from the other members; zero if it never did. */
         public Duration heard = Duration.ZERO;
         /** Consumers that only the meta leader knows. */
         public List<String> unseen = new ArrayList<>();
@@ -158,7 +158,7 @@ public final class World {
         return this;
     }
 
-    /** A reserve of the topology, or a server that it does not have, runs and is a member of the meta group. */
+    /** Starts a standby or undeclared server, and makes it a member of the meta group. */
     public World joined(String name) {
         started(name);
         members.add(name);
@@ -166,14 +166,14 @@ public final class World {
         return this;
     }
 
-    /** A server of another cluster votes in the same meta group. */
+    /** Adds a server of another cluster to the meta group. */
     public World partner(String name, String of) {
         joined(name);
         server(name).cluster = of;
         return this;
     }
 
-    /** The server runs but is not a member. */
+    /** Starts a server without making it a member. */
     public World started(String name) {
         ClusterModel cluster = TOPOLOGY.backbone();
         List<String> tags = cluster.reserves().stream()
@@ -185,14 +185,14 @@ public final class World {
         return this;
     }
 
-    /** Cuts servers off, while they still accept connections. */
+    /** Partitions servers from the cluster; they still accept connections. */
     public World cutOff(String... names) {
         killed(names);
         cutOff.addAll(List.of(names));
         return this;
     }
 
-    /** Kills a server with SIGKILL: it does not answer or report copies, but the others still report it as current. */
+    /** Kills servers as with SIGKILL: they do not respond, but the others still report them as current. */
     public World killed(String... names) {
         for (String name : names) {
             servers.remove(name);
@@ -205,7 +205,7 @@ public final class World {
         return this;
     }
 
-    /** These servers answer a ping, but do not tell their streams. */
+    /** Makes servers respond to the ping, but not to JSZ. */
     public World mute(String... names) {
         for (String name : names) {
             Server server = server(name);
@@ -216,26 +216,25 @@ public final class World {
         return this;
     }
 
-    /** The meta leader heard of all its members so long ago, whoever else hears them. */
+    /** Sets the time since the meta leader last heard from each member. */
     public World heard(Duration ago) {
         heard = ago;
         return this;
     }
 
-    /** The meta group has no leader. */
     public World leaderless() {
         claims.clear();
         return this;
     }
 
-    /** These servers claim to be the leader of the meta group. */
+    /** Sets the servers that claim to be the meta leader. */
     public World claimedBy(String... names) {
         claims.clear();
         claims.addAll(List.of(names));
         return this;
     }
 
-    /** The meta group counts these servers. */
+    /** Sets the size and the members of the meta group. */
     public World counting(int count, String... names) {
         members.clear();
         members.addAll(List.of(names));
@@ -243,7 +242,7 @@ public final class World {
         return this;
     }
 
-    /** These servers came back with an empty store, and have learned nothing yet. */
+    /** Gives servers an empty Raft log, as after a restart with an empty store. */
     public World empty(String... names) {
         empty.addAll(List.of(names));
         return this;
@@ -266,7 +265,6 @@ public final class World {
         return this;
     }
 
-    /** The snapshot of this cluster. */
     public ClusterSnapshot look() {
         var states = new ArrayList<ServerState>();
         servers.forEach((name, s) -> states.add(state(name, s)));
@@ -277,11 +275,7 @@ public final class World {
         var meta = new MetaGroup(
                 size,
                 members.stream()
-                        .map(m -> member(m, !offline.contains(m), offline.contains(m), 0))
-                        .map(m -> new Member(
-                                m.name(),
-                                m.peer(),
-                                new Member.Now(m.now().current(), m.now().offline(), 0, heard)))
+                        .map(m -> member(m, new Member.Now(!offline.contains(m), offline.contains(m), 0, heard)))
                         .toList(),
                 now);
         cutOff.forEach(n -> states.add(greeted(n)));
@@ -303,9 +297,11 @@ public final class World {
     }
 
     private ServerState state(String name, Server s) {
-        String told = claims.contains(name) || claims.isEmpty() ? (claims.isEmpty() ? "" : name) : claims.get(0);
-        var log = empty.isEmpty() ? null : new ServerState.MetaLog(empty.contains(name) ? 0 : 9, 0);
-        var view = new MetaView(told.isEmpty() ? null : new ServerName(told), size, needed, rescue, log);
+        String claimant =
+                claims.contains(name) ? name : claims.stream().findFirst().orElse(null);
+        long lastEntry = empty.contains(name) ? 0 : 9;
+        var log = empty.isEmpty() ? null : new ServerState.MetaLog(lastEntry, 0);
+        var view = new MetaView(claimant == null ? null : new ServerName(claimant), size, needed, rescue, log);
         return new ServerState(
                 new ServerName(name),
                 new ServerName(name).peerId(),
@@ -327,8 +323,7 @@ public final class World {
     }
 
     /** A name in parentheses is a peer id without a known name. */
-    private static Member member(String name, boolean current, boolean gone, long lag) {
-        var now = new Member.Now(current, gone, lag, Duration.ZERO);
+    private static Member member(String name, Member.Now now) {
         return name.startsWith("(")
                 ? new Member(null, name.substring(1, name.length() - 1), now)
                 : new Member(new ServerName(name), new ServerName(name).peerId(), now);
@@ -336,16 +331,8 @@ public final class World {
 
     private static StreamState state(String name, Stream s) {
         boolean led = s.leader != null;
-        var members = s.members.stream()
-                .map(m -> member(m, led && !s.behind.contains(m), false, s.behind.contains(m) ? s.lag : 0))
-                .map(m -> new Member(
-                        m.name(),
-                        m.peer(),
-                        s.following.contains(m.label())
-                                ? new Member.Now(false, false, 3, s.heard, true)
-                                : new Member.Now(
-                                        m.now().current(), false, m.now().lag(), s.heard)))
-                .toList();
+        var members =
+                s.members.stream().map(m -> member(m, replicationState(s, m))).toList();
         String placement = s.placement.isEmpty() || s.more.contains("\"placement\"")
                 ? ""
                 : ",\"placement\":{\"tags\":[\"" + String.join("\",\"", s.placement) + "\"]}";
@@ -367,7 +354,9 @@ public final class World {
                 true,
                 s.consumerReplicas,
                 "{}",
-                s.consumerMembers.stream().map(m -> member(m, led, false, 0)).toList(),
+                s.consumerMembers.stream()
+                        .map(m -> member(m, Member.Now.withoutLag(led)))
+                        .toList(),
                 leader == null || !s.consumerLed
                         ? null
                         : new ConsumerState.Now(leader, s.delivered, s.delivered, s.ackFloor, s.ackFloor, 0, 2));
@@ -382,13 +371,20 @@ public final class World {
                 new StreamState.Now(s.listed, leader, copies, s.refused, s.origins));
     }
 
-    /** The census against the topology. */
     public Census census() {
         return Census.of(look(), Census.Roll.of(TOPOLOGY));
     }
 
-    /** The status of this cluster. */
     public ClusterStatus status() {
         return StatusReader.read(TOPOLOGY, look(), null, "stretch.yaml", List.of());
+    }
+
+    private static Member.Now replicationState(Stream stream, String member) {
+        if (stream.following.contains(member)) {
+            return new Member.Now(/* current= */ false, /* offline= */ false, 3, stream.heard, /* keepsUp= */ true);
+        }
+        boolean isBehind = stream.behind.contains(member);
+        return new Member.Now(
+                stream.leader != null && !isBehind, /* offline= */ false, isBehind ? stream.lag : 0, stream.heard);
     }
 }
