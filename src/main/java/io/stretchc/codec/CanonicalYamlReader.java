@@ -2,117 +2,119 @@ package io.stretchc.codec;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectReader;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the YAML that {@link CanonicalYaml} writes, and nothing else. There are no aliases, tags or comments in
- * between, so nothing can expand, and what a person sees is what is read.
+ * Reads the YAML that {@link CanonicalYaml} writes, and no other. That form has no aliases, tags or inner comments, so
+ * what a reviewer sees is what is read.
  */
 public final class CanonicalYamlReader {
-    private static final int DEEPEST = 12;
-    /** The indentation, the key unless it is an entry of a list, and the value unless that follows in the next lines. */
+    private static final int MAX_DEPTH = 12;
+    private static final int END_OF_FILE = -1;
+
+    /** Groups: the indentation; the key, unless the line is a list element; the value, unless it is nested. */
     private static final Pattern LINE = Pattern.compile("((?:  )*+)(?:-|([a-z_]++):)(?: (.++))?");
 
-    private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]*+");
-    private static final ObjectReader JSON = JsonTree.MAPPER
-            .readerFor(Object.class)
-            .with(DeserializationFeature.USE_LONG_FOR_INTS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private final List<String> lines;
-    private int at = -1;
-    private int level;
+    private int index = -1;
+
+    // The parts of the line at the index.
+    private int depth;
     private @Nullable String key;
-    private @Nullable String value;
+    private @Nullable String scalar;
 
     private CanonicalYamlReader(List<String> lines) {
         this.lines = lines;
     }
 
-    /** Reads the tree. Lines before the first key that begin with {@code #} are ignored. */
-    public static Map<String, Object> read(List<String> lines) throws FormatException {
+    /** Reads a document. Comment lines before the first key are skipped. */
+    public static ObjectNode read(List<String> lines) throws FormatException {
         var reader = new CanonicalYamlReader(lines);
-        while (reader.at + 1 < lines.size() && lines.get(reader.at + 1).startsWith("#")) {
-            reader.at++;
+        while (reader.index + 1 < lines.size() && lines.get(reader.index + 1).startsWith("#")) {
+            reader.index++;
         }
-        reader.next();
-        Map<String, Object> tree = reader.map(0);
-        if (reader.at < lines.size()) {
-            throw reader.misfit("is not indented correctly");
+        reader.advance();
+        ObjectNode document = reader.readMapping(0);
+        if (reader.index < lines.size()) {
+            throw reader.syntaxError("is not indented correctly");
         }
-        return tree;
+        return document;
     }
 
-    private void next() throws FormatException {
-        at++;
-        if (at >= lines.size()) {
-            level = -1;
+    private void advance() throws FormatException {
+        index++;
+        if (index >= lines.size()) {
+            depth = END_OF_FILE;
             return;
         }
-        Matcher line = LINE.matcher(lines.get(at));
+        Matcher line = LINE.matcher(lines.get(index));
         if (!line.matches()) {
-            throw misfit("has neither a key nor an entry of a list");
+            throw syntaxError("has neither a key nor an entry of a list");
         }
-        level = line.end(1) / 2;
+        depth = line.end(1) / 2;
         key = line.group(2);
-        value = line.group(3);
+        scalar = line.group(3);
     }
 
-    private Map<String, Object> map(int here) throws FormatException {
-        var map = new LinkedHashMap<String, Object>();
-        while (level == here && key != null) {
+    private ObjectNode readMapping(int mappingDepth) throws FormatException {
+        ObjectNode mapping = JSON.createObjectNode();
+        while (depth == mappingDepth && key != null) {
             String name = key;
-            if (map.containsKey(name)) {
-                throw misfit("repeats a key");
+            if (mapping.has(name)) {
+                throw syntaxError("repeats a key");
             }
-            map.put(name, value());
+            mapping.set(name, readValue());
         }
-        return map;
+        return mapping;
     }
 
-    private List<Object> list(int here) throws FormatException {
-        var list = new ArrayList<Object>();
-        while (level == here && key == null) {
-            list.add(value());
+    private ArrayNode readList(int listDepth) throws FormatException {
+        ArrayNode list = JSON.createArrayNode();
+        while (depth == listDepth && key == null) {
+            list.add(readValue());
         }
         return list;
     }
 
-    /** The value of this line, or of those below it. */
-    private Object value() throws FormatException {
-        int below = level + 1;
-        Object scalar = value == null ? null : scalar(value);
-        next();
+    /** Reads the scalar on the current line, or else the mapping or list that is nested below it. */
+    private JsonNode readValue() throws FormatException {
         if (scalar != null) {
-            return scalar;
+            JsonNode value = parseScalar(scalar);
+            advance();
+            return value;
         }
-        if (level != below || level > DEEPEST) {
-            at--;
-            throw misfit("is empty");
+        int nestedDepth = depth + 1;
+        advance();
+        if (depth != nestedDepth || depth > MAX_DEPTH) {
+            index--;
+            throw syntaxError("is empty");
         }
-        return key == null ? list(below) : map(below);
+        return key == null ? readList(nestedDepth) : readMapping(nestedDepth);
     }
 
-    /** Words stand for themselves; everything else is written as in JSON. */
-    private Object scalar(String text) throws FormatException {
-        boolean truth = text.equals("true") || text.equals("false");
-        if (!truth && WORD.matcher(text).matches()) {
-            return text;
+    private JsonNode parseScalar(String text) throws FormatException {
+        boolean isBoolean = text.equals("true") || text.equals("false");
+        if (!isBoolean && CanonicalYaml.PLAIN_WORD.matcher(text).matches()) {
+            return TextNode.valueOf(text);
         }
         try {
-            return JSON.readValue(text);
+            return JSON.readTree(text);
         } catch (JsonProcessingException e) {
-            throw misfit("has a value that is not written as stretchc does");
+            throw syntaxError("has a value that is not written as stretchc does");
         }
     }
 
-    private FormatException misfit(String what) {
-        return new FormatException("line " + (at + 1) + " " + what);
+    private FormatException syntaxError(String problem) {
+        return new FormatException("line " + (index + 1) + " " + problem);
     }
 }

@@ -2,8 +2,11 @@ package io.stretchc.render;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.stretchc.codec.Mapping;
+import io.stretchc.codec.KeyPolicy;
+import io.stretchc.codec.RecordMapper;
 import io.stretchc.golden.GoldenFile;
+import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.json.WireNames;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
@@ -22,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plans as people and programs get them: what is done on each release, what is said, and how it is laid out. */
 class PlanGoldenTest {
+    private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT);
     private static final Path GOLDEN = Path.of("src/test/golden/plan");
 
     /** The scenarios, with releases of each kind on which their steps may differ. */
@@ -70,7 +74,7 @@ class PlanGoldenTest {
     private static String steps(Plan plan) {
         var text = new StringBuilder();
         for (Step step : plan.steps()) {
-            Map<String, Object> action = Mapping.of(step.action().getClass()).tree(step.action());
+            Map<String, Object> action = storedFields(step.action());
             text.append(plan.turnsAt(step) ? "-- from here on, nothing can be undone\n" : "")
                     .append(step.id())
                     .append(": ")
@@ -78,7 +82,7 @@ class PlanGoldenTest {
                     .append(action.isEmpty() ? "" : " " + action)
                     .append(step.after().isEmpty() ? "" : " -> ")
                     .append(step.after().stream()
-                            .map(c -> Mapping.of(c.getClass()).kind())
+                            .map(c -> WireNames.kindOf(c.getClass()))
                             .collect(Collectors.joining(", ")))
                     .append('\n');
         }
@@ -98,7 +102,7 @@ class PlanGoldenTest {
     }
 
     private static Map<String, Object> tree(Plan plan) {
-        return Mapping.of(Plan.class).tree(plan);
+        return storedFields(plan);
     }
 
     private static void collect(Object tree, Set<String> words) {
@@ -121,5 +125,9 @@ class PlanGoldenTest {
                 () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.yaml")).mustHold(new PlanCodec().yaml(plan)),
                 () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.txt")).mustHold(TextPlan.render(view)),
                 () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.sh")).mustHold(ShellPlan.render(view)));
+    }
+
+    private static Map<String, Object> storedFields(Object record) {
+        return JsonResult.toMap(MAPPER.toTree(record));
     }
 }

@@ -1,22 +1,24 @@
 package io.stretchc.backups.codec;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.codec.FormatException;
-import io.stretchc.codec.JsonTree;
-import io.stretchc.codec.Mapping;
+import io.stretchc.codec.KeyPolicy;
+import io.stretchc.codec.RecordMapper;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.json.JsonResult;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.stretchc.platform.json.JsonText;
 
 /**
- * Manifests of backups as files, see {@code schema/backup.schema.json}. A manifest ends with the hash of its own
- * content, so that an edited one is recognised: the manifest decides which backups count as complete.
+ * Reads and writes backup manifests; see {@code schema/backup.schema.json}. A manifest decides which backups count as
+ * complete, so it ends with a hash of its content that reveals edits.
  */
 public final class BackupCodec {
     /** Version of the format. */
     public static final int FORMAT = 1;
 
+    private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.SPARSE);
     private static final String FINGERPRINT = "fingerprint";
 
     /** The result of reading a file. */
@@ -25,24 +27,21 @@ public final class BackupCodec {
         record Good(BackupManifest manifest) implements Reading {}
 
         /**
-         * No valid manifest.
+         * An invalid manifest.
          *
-         * @param why the reason, as half a sentence
+         * @param why a predicate that completes a sentence about the file
          */
         record Bad(String why) implements Reading {}
     }
 
     /** The text of a manifest; equal manifests have equal texts. */
     public String text(BackupManifest manifest) {
-        var fields = new LinkedHashMap<String, Object>();
-        fields.put("format", FORMAT);
-        fields.putAll(Mapping.Style.SPARSE.of(BackupManifest.class).tree(manifest));
-        String line = JsonResult.line(fields);
+        ObjectNode fields = JsonNodeFactory.instance.objectNode().put("format", FORMAT);
+        fields.setAll(MAPPER.toTree(manifest));
+        String content = JsonText.line(fields);
         try {
-            Map<String, Object> whole =
-                    JsonTree.read(line); // with the configurations as trees, for a line for each key
-            whole.put(FINGERPRINT, Sha256.named(line));
-            return JsonResult.lines(whole);
+            // Parsing turns the raw stream and consumer configurations into trees, so that they are indented too.
+            return JsonResult.lines(MAPPER.parseObject(content).put(FINGERPRINT, Sha256.named(content)));
         } catch (FormatException e) {
             throw new IllegalStateException("what was just written can be read", e);
         }
@@ -51,16 +50,16 @@ public final class BackupCodec {
     /** Reads a manifest. One that was edited, cut off or written by another program is reported. */
     public Reading read(String text) {
         try {
-            Map<String, Object> fields = JsonTree.read(text);
-            if (!Integer.valueOf(FORMAT).equals(fields.get("format"))) {
+            ObjectNode fields = MAPPER.parseObject(text);
+            if (fields.path("format").intValue() != FORMAT) {
                 return new Reading.Bad("has a format that this version of stretchc does not know");
             }
-            Object says = fields.remove(FINGERPRINT);
-            if (!Sha256.named(JsonResult.line(fields)).equals(says)) {
+            String fingerprint = fields.path(FINGERPRINT).asText();
+            fields.remove(FINGERPRINT);
+            if (!Sha256.named(JsonText.line(fields)).equals(fingerprint)) {
                 return new Reading.Bad("was changed after it was written");
             }
-            return new Reading.Good((BackupManifest)
-                    Mapping.Style.SPARSE.of(BackupManifest.class).read(fields));
+            return new Reading.Good(MAPPER.read(fields, BackupManifest.class));
         } catch (FormatException e) {
             return new Reading.Bad("is not what `stretchc backup` writes");
         }

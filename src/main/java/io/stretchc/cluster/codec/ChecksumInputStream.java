@@ -8,35 +8,33 @@ import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
 /**
- * A text that ends with a checksum of everything before it, which is computed while the text is read. It reveals a file
- * that was edited or damaged. Like any hash without a key, it does not prevent anybody from making another file.
+ * Computes the CRC-32C of a snapshot file while it is read, leaving out the trailer that holds the stored checksum. A
+ * mismatch reveals an edited or damaged file; it is no protection against forgery.
  */
 final class ChecksumInputStream extends FilterInputStream {
-    private static final String SEAL = ",\n\"checksum\":\"crc32c:01234567\"\n}\n";
+    private static final int TRAILER_LENGTH = trailer(new CRC32C()).length();
 
-    private final Checksum checksum = fresh();
-    private byte[] held = {};
+    private final Checksum checksum = new CRC32C();
+
+    /** The last bytes read. They are not in the checksum yet, because they may be the trailer. */
+    private byte[] tail = {};
 
     ChecksumInputStream(InputStream in) {
         super(in);
     }
 
-    /**
-     * Creates an empty content. CRC-32C is used because every Java computes it at the speed of memory, even before
-     * anything is compiled.
-     */
-    static Checksum fresh() {
-        return new CRC32C();
+    /** Returns the end of a file whose preceding bytes have this checksum. */
+    static String trailer(Checksum checksum) {
+        return ",\n\"checksum\":\"" + format(checksum) + "\"\n}\n";
     }
 
-    /** The form of the checksum in files. */
-    static String text(Checksum checksum) {
+    private static String format(Checksum checksum) {
         return "crc32c:%08x".formatted(checksum.getValue());
     }
 
-    /** The checksum of everything that was read, except for the end of the text that can hold the checksum itself. */
+    /** Returns the checksum of everything read, without the trailer, in its stored form. */
     String checksum() {
-        return text(checksum);
+        return format(checksum);
     }
 
     @Override
@@ -47,18 +45,18 @@ final class ChecksumInputStream extends FilterInputStream {
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-        int n = super.read(bytes, offset, length);
-        if (n > 0) {
-            hold(bytes, offset, n);
+        int count = super.read(bytes, offset, length);
+        if (count > 0) {
+            update(bytes, offset, count);
         }
-        return n;
+        return count;
     }
 
-    private void hold(byte[] bytes, int offset, int n) {
-        byte[] all = Arrays.copyOf(held, held.length + n);
-        System.arraycopy(bytes, offset, all, held.length, n);
-        int covered = Math.max(0, all.length - SEAL.length());
-        checksum.update(all, 0, covered);
-        held = Arrays.copyOfRange(all, covered, all.length);
+    private void update(byte[] bytes, int offset, int count) {
+        byte[] pending = Arrays.copyOf(tail, tail.length + count);
+        System.arraycopy(bytes, offset, pending, tail.length, count);
+        int covered = Math.max(0, pending.length - TRAILER_LENGTH);
+        checksum.update(pending, 0, covered);
+        tail = Arrays.copyOfRange(pending, covered, pending.length);
     }
 }

@@ -2,8 +2,8 @@ package io.stretchc.drill.codec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.codec.FormatException;
-import io.stretchc.codec.JsonTree;
-import io.stretchc.codec.Mapping;
+import io.stretchc.codec.KeyPolicy;
+import io.stretchc.codec.RecordMapper;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -14,10 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /** What commands print with {@code --format json}, as far as drills need it. */
 public final class CommandOutput {
+    private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.SPARSE);
+
     private CommandOutput() {}
 
     /** The output of {@code status}. */
-    public record Status(String state, String headline, List<NextStep> next) {
+    public record Status(
+            @JsonProperty("state") String state,
+            @JsonProperty("headline") String headline,
+            @JsonProperty("next") List<NextStep> next) {
         /** The command lines that it suggests, in its order. */
         public List<String> commands() {
             return next.stream().flatMap(n -> Stream.ofNullable(n.command())).toList();
@@ -46,7 +51,7 @@ public final class CommandOutput {
     /** Reads an output; empty when the text is something else, such as a fault. */
     public static <T> Optional<T> read(Class<T> type, String text) {
         try {
-            return Optional.of(type.cast(Mapping.Style.SPARSE.of(type).read(JsonTree.read(text))));
+            return Optional.of(MAPPER.read(MAPPER.parseObject(text), type));
         } catch (FormatException e) {
             return Optional.empty();
         }

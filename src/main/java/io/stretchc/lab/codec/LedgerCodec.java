@@ -1,24 +1,22 @@
 package io.stretchc.lab.codec;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.FormatException;
-import io.stretchc.codec.JsonTree;
-import io.stretchc.codec.Kinds;
+import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.Lines;
-import io.stretchc.codec.Mapping;
+import io.stretchc.codec.RecordMapper;
 import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.LedgerException;
 import io.stretchc.lab.ledger.LedgerIndex;
-import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.json.JsonText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /**
- * Ledgers as files: one line of JSON for each entry, with the header first. Lines are only appended. A last line that
- * was cut off, as by a crash, is left out and reported. Any other line that does not fit is a fault that names its
- * number.
+ * Reads and writes ledgers: append-only files with a header line, then one line of JSON per entry. A last line that a
+ * crash truncated is skipped and reported. Any other invalid line is an error that names its line number.
  */
 public final class LedgerCodec {
     /** Version of the format. */
@@ -27,20 +25,19 @@ public final class LedgerCodec {
     private static final String ENTRY = "entry";
     private static final String HEADER = "header";
 
-    private final Kinds kinds = Kinds.of(LedgerEntry.class, Mapping.Style.SPARSE);
+    private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.SPARSE, ENTRY);
 
     /** The first line, without its end. */
     public String line(Header header) {
-        var fields = new LinkedHashMap<String, Object>();
-        fields.put(ENTRY, HEADER);
-        fields.put("format", FORMAT);
-        fields.putAll(Mapping.Style.SPARSE.of(Header.class).tree(header));
-        return JsonResult.line(fields);
+        ObjectNode fields =
+                JsonNodeFactory.instance.objectNode().put(ENTRY, HEADER).put("format", FORMAT);
+        fields.setAll(MAPPER.toTree(header));
+        return JsonText.line(fields);
     }
 
     /** The line of an entry, without its end. */
     public String line(LedgerEntry entry) {
-        return JsonResult.line(Mapping.Style.SPARSE.of(entry.getClass()).tree(entry, ENTRY));
+        return JsonText.line(MAPPER.toTree(entry));
     }
 
     /** Reads a ledger to its end. */
@@ -53,7 +50,7 @@ public final class LedgerCodec {
                 if (book == null) {
                     book = new LedgerIndex(header(line));
                 } else {
-                    book.add((LedgerEntry) kinds.read(JsonTree.read(line), ENTRY));
+                    book.add(MAPPER.read(MAPPER.parseObject(line), LedgerEntry.class));
                 }
                 number++;
             }
@@ -74,13 +71,13 @@ public final class LedgerCodec {
     }
 
     private static Header header(String line) throws FormatException {
-        Map<String, Object> fields = JsonTree.read(line);
-        if (!HEADER.equals(fields.get(ENTRY))) {
+        ObjectNode fields = MAPPER.parseObject(line);
+        if (!HEADER.equals(fields.path(ENTRY).asText())) {
             throw new FormatException("a ledger begins with its header");
         }
-        if (!Integer.valueOf(FORMAT).equals(fields.get("format"))) {
+        if (fields.path("format").intValue() != FORMAT) {
             throw new FormatException("its format is " + fields.get("format") + ", and this stretchc reads " + FORMAT);
         }
-        return (Header) Mapping.Style.SPARSE.of(Header.class).read(fields);
+        return MAPPER.read(fields, Header.class);
     }
 }

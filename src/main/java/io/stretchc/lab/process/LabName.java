@@ -1,10 +1,11 @@
 package io.stretchc.lab.process;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The name of a lab on this machine, which is also the name of its directory. */
-public record LabName(String text) implements Comparable<LabName> {
+public record LabName(@JsonValue String text) implements Comparable<LabName> {
     private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9_.-]{0,63}");
     private static final Pattern INVALID_CHARACTER = Pattern.compile("[^A-Za-z0-9_.-]");
     private static final int MAX_LENGTH = 64;

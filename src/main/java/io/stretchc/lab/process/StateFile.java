@@ -1,48 +1,47 @@
 package io.stretchc.lab.process;
 
-import io.stretchc.codec.Form;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.FormatException;
-import io.stretchc.codec.JsonTree;
-import io.stretchc.codec.Mapping;
+import io.stretchc.codec.KeyPolicy;
+import io.stretchc.codec.RecordMapper;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.json.WireNames;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
-/**
- * The state of a lab in a file that only its owner can read. The file is replaced as a whole, so that a crash never
- * leaves half of it.
- */
+/** The file that holds a lab's state. Only its owner can read it, and it is replaced atomically. */
 record StateFile(Path file) {
+    private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.SPARSE);
     private static final int FORMAT = 1;
     private static final long LARGEST = 16 << 20;
 
-    /** The key whose word in these files is the directory of the role. */
+    /** This file stores a role as the name of its directory, not as its wire name. */
     private static final String ROLE = "role";
 
     /**
      * Reads the file.
      *
      * @return empty when there is none
-     * @throws LabFault when its content is not the state of a lab, for example after an edit by hand
+     * @throws LocalServerException when its content is not the state of a lab, for example after an edit by hand
      */
     Optional<LabState> read() throws LocalServerException {
         try {
             if (Files.size(file) > LARGEST) {
                 throw broken("the file is too large");
             }
-            return Optional.of(state(JsonTree.read(Files.readString(file))));
+            return Optional.of(state(MAPPER.parseObject(Files.readString(file))));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (FormatException e) {
@@ -71,34 +70,28 @@ record StateFile(Path file) {
         }
     }
 
-    private static Map<String, Object> tree(LabState state) {
-        var tree = new LinkedHashMap<String, Object>();
-        tree.put("format", FORMAT);
-        tree.putAll(Mapping.Style.SPARSE.of(LabState.class).tree(state));
-        tree.put("servers", state.servers().stream().map(StateFile::tree).toList());
+    private static ObjectNode tree(LabState state) {
+        ObjectNode tree = JsonNodeFactory.instance.objectNode().put("format", FORMAT);
+        tree.setAll(MAPPER.toTree(state));
+        renameRoles(tree, WireNames::of, Role::directory);
         return tree;
     }
 
-    private static Map<String, Object> tree(LocalServer server) {
-        Map<String, Object> tree = Mapping.Style.SPARSE.of(LocalServer.class).tree(server);
-        tree.put(ROLE, server.role().directory());
-        return tree;
+    private static void renameRoles(ObjectNode state, Function<Role, String> from, Function<Role, String> to) {
+        for (JsonNode server : state.path("servers")) {
+            Arrays.stream(Role.values())
+                    .filter(role -> from.apply(role).equals(server.path(ROLE).asText()))
+                    .findFirst()
+                    .ifPresent(role -> ((ObjectNode) server).put(ROLE, to.apply(role)));
+        }
     }
 
-    private static LabState state(Map<String, Object> tree) throws FormatException {
-        if (!Integer.valueOf(FORMAT).equals(tree.get("format"))) {
+    private static LabState state(ObjectNode tree) throws FormatException {
+        if (tree.path("format").intValue() != FORMAT) {
             throw new FormatException("its format is not " + FORMAT);
         }
-        for (Object each : tree.get("servers") instanceof List<?> servers ? servers : List.of()) {
-            Map<String, Object> server = Mapping.keyed(each, "servers");
-            for (Role role : Role.values()) {
-                if (role.directory().equals(server.get(ROLE))) {
-                    server.put(ROLE, Form.Word.of(role));
-                    break;
-                }
-            }
-        }
-        var state = (LabState) Mapping.Style.SPARSE.of(LabState.class).read(tree);
+        renameRoles(tree, Role::directory, WireNames::of);
+        LabState state = MAPPER.read(tree, LabState.class);
         if (state.clusters().isEmpty()
                 || LabName.parse(state.name().text()).isEmpty()
                 || state.cuts().stream().anyMatch(c -> c.size() != 2)) {

@@ -1,9 +1,10 @@
 package io.stretchc.language.topology;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import org.jspecify.annotations.Nullable;
 
 /** The name of an account. */
-public record AccountName(String text) {
+public record AccountName(@JsonValue String text) {
     /** The account of clients that are in no other one. */
     public static final AccountName GLOBAL = new AccountName("$G");
 

@@ -1,5 +1,6 @@
 package io.stretchc.language.topology;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.stretchc.platform.hash.Sha256;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The name of a server. Its peer id in the meta group and in stream groups is a hash of the name, see {@link #peerId},
  * so a name is a permanent identity.
  */
-public record ServerName(String text) implements Comparable<ServerName> {
+public record ServerName(@JsonValue String text) implements Comparable<ServerName> {
     private static final String DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
     private static final int PEER_ID = 8;
 

@@ -1,5 +1,6 @@
 package io.stretchc.language.topology;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +29,7 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
     }
 
     @Override
+    @JsonValue
     public String toString() {
         return major + "." + minor + "." + patch;
     }

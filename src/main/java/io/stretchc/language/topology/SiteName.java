@@ -1,5 +1,6 @@
 package io.stretchc.language.topology;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -8,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The name of a site: a data centre, which can be lost as a whole. */
-public record SiteName(String text) implements Comparable<SiteName> {
+public record SiteName(@JsonValue String text) implements Comparable<SiteName> {
     /**
      * The fewest sites that a stream can end up in, since the meta leader chooses its servers.
      *

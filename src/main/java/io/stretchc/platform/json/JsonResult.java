@@ -1,11 +1,20 @@
 package io.stretchc.platform.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.util.RawValue;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Collection;
@@ -15,32 +24,79 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Results of commands as JSON. Every value can be written: records with their components, a record of a single text and
- * everything else as its text, times in milliseconds, and words for enums. A field that is an empty {@link Optional} is left out.
+ * Writes the JSON results of commands. A record is written with the keys that its components declare, and a duration in
+ * milliseconds. A null is written as such, whereas the key of an empty {@link Optional} is left out.
  */
 public final class JsonResult {
-    /** The accessors of a record by their keys, which take longer to find than the values. */
-    private static final ClassValue<Map<String, Method>> ACCESSORS = new ClassValue<>() {
-        @Override
-        protected Map<String, Method> computeValue(Class<?> record) {
-            var all = new LinkedHashMap<String, Method>();
-            Stream.of(record.getRecordComponents()).forEach(c -> all.put(key(c), c.getAccessor()));
-            return all;
-        }
-    };
+    private static final int FORMAT = 1;
+    private static final ObjectMapper MAPPER = createMapper();
+    private static final ObjectWriter INDENTING_WRITER =
+            MAPPER.writer(new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")));
 
     private JsonResult() {}
 
-    /** The text of a result, from its keys, each followed by its value. */
+    private static ObjectMapper createMapper() {
+        JsonInclude.Value unlessEmptyOptional = JsonInclude.Value.construct(
+                JsonInclude.Include.CUSTOM,
+                JsonInclude.Include.CUSTOM,
+                EmptyOptionalFilter.class,
+                EmptyOptionalFilter.class);
+        return Mappers.builder()
+                .addModule(new Jdk8Module())
+                .addModule(new SimpleModule("results").addSerializer(Duration.class, new MillisecondsSerializer()))
+                .defaultPropertyInclusion(unlessEmptyOptional)
+                .build();
+    }
+
+    /** Formats the result of a command: the version of its format, followed by the keys of the given object. */
+    public static String document(Object result) {
+        ObjectNode document = MAPPER.createObjectNode().put("format", FORMAT);
+        document.setAll(toTree(result));
+        return lines(document);
+    }
+
+    /** Formats a value on one line, without a line break. */
+    public static String line(Object value) {
+        return write(MAPPER.writer(), value);
+    }
+
+    /** Formats a value with one line per key, and a final line break. */
+    public static String lines(Object value) {
+        return write(INDENTING_WRITER, value) + "\n";
+    }
+
+    /** Converts a record or a map to a mutable JSON object. */
+    public static ObjectNode toTree(Object value) {
+        return MAPPER.valueToTree(value);
+    }
+
+    /** Converts a record to ordered maps, lists and scalars, such as the variables of a template. */
+    public static Map<String, @Nullable Object> toMap(Object value) {
+        return MAPPER.convertValue(value, new TypeReference<LinkedHashMap<String, @Nullable Object>>() {});
+    }
+
+    /** Returns the text of a value; for an enum constant, its wire name. */
+    public static String word(Object value) {
+        return value instanceof Enum<?> ? MAPPER.valueToTree(value).asText() : value.toString();
+    }
+
+    private static String write(ObjectWriter writer, Object value) {
+        try {
+            return writer.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a result cannot be written as JSON", e);
+        }
+    }
+
+    // REMOVE: document(record)
     public static String text(@Nullable Object... fields) {
         return lines(fields("format", 1, "", fields(fields)));
     }
 
-    /** An object from its keys, each followed by its value. The fields of a value with an empty key are fields of the object. */
+    // REMOVE: a record
     public static Map<String, @Nullable Object> fields(@Nullable Object... fields) {
         var object = new LinkedHashMap<String, @Nullable Object>();
         for (int i = 0; i < fields.length; i += 2) {
@@ -50,110 +106,56 @@ public final class JsonResult {
             } else if (fields[i + 1] instanceof Map<?, ?> more) {
                 more.forEach((k, v) -> object.put(word(k), v));
             } else if (fields[i + 1] instanceof Record record) {
-                object.putAll(fields(record));
+                for (RecordComponent component : record.getClass().getRecordComponents()) {
+                    try {
+                        object.put(key(component), component.getAccessor().invoke(record));
+                    } catch (ReflectiveOperationException e) {
+                        throw new IllegalStateException(e);
+                    }
+                }
             }
         }
         return object;
     }
 
-    /** The list of what each of these things becomes. */
+    // REMOVE: stream().map(...).toList()
     public static <T> List<?> all(Collection<T> things, Function<? super T, ?> becomes) {
         return things.stream().map(becomes).toList();
     }
 
-    private static Map<String, @Nullable Object> fields(Record record) {
-        var object = new LinkedHashMap<String, @Nullable Object>();
-        try {
-            for (Map.Entry<String, Method> part :
-                    ACCESSORS.get(record.getClass()).entrySet()) {
-                Object value = part.getValue().invoke(record);
-                object.put(part.getKey(), value instanceof Duration time ? time.toMillis() : value);
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the accessors of a public record are public", e);
-        }
-        return object;
-    }
-
-    /** Returns the key under which a record component is stored. It is declared, so that a rename cannot change a file. */
+    // REMOVE: WireNames.of
     public static String key(RecordComponent component) {
         JsonProperty property = component.getAccessor().getAnnotation(JsonProperty.class);
         return property != null ? property.value() : snake(component.getName());
     }
 
-    /** Returns the declared name that tells a stored record from the other records of its sealed type. */
+    // REMOVE: WireNames.kindOf
     public static String kind(Class<?> record) {
-        JsonTypeName name = record.getAnnotation(JsonTypeName.class);
-        return name != null ? name.value() : snake(record.getSimpleName());
+        return WireNames.kindOf(record);
     }
 
-    /** A name of Java as a key. */
-    public static String snake(String name) {
+    // REMOVE
+    private static String snake(String name) {
         return name.replaceAll("(?<=.)([A-Z])", "_$1").toLowerCase(Locale.ROOT);
     }
 
-    /** A value in one line. */
-    public static String line(Object value) {
-        return JsonText.write(false, out -> write(value, out));
-    }
+    /** Jackson leaves out a value that its inclusion filter is equal to. */
+    static final class EmptyOptionalFilter {
+        @Override
+        public boolean equals(@Nullable Object value) {
+            return value instanceof Optional<?> optional && optional.isEmpty();
+        }
 
-    /** A value with a line for each key, and an end of line. */
-    public static String lines(Object value) {
-        return JsonText.write(true, out -> write(value, out)) + "\n";
-    }
-
-    /** Writes a value where others are written, too. */
-    public static void write(@Nullable Object value, JsonGenerator out) throws IOException {
-        if (value instanceof String text) {
-            out.writeString(text);
-        } else if (value instanceof Map<?, ?> object) {
-            out.writeStartObject();
-            for (Map.Entry<?, ?> field : object.entrySet()) {
-                if (!Optional.empty().equals(field.getValue())) {
-                    out.writeFieldName(word(field.getKey()));
-                    write(field.getValue(), out);
-                }
-            }
-            out.writeEndObject();
-        } else if (value instanceof Collection<?> list) {
-            out.writeStartArray();
-            for (Object each : list) {
-                write(each, out);
-            }
-            out.writeEndArray();
-        } else if (value instanceof Optional<?> there) {
-            write(there.orElse(null), out);
-        } else if (value instanceof Record record
-                && ACCESSORS.get(record.getClass()).size() > 1) {
-            write(fields(record), out);
-        } else if (value instanceof Boolean truth) {
-            out.writeBoolean(truth);
-        } else if (value instanceof Double number) {
-            out.writeNumber(number);
-        } else if (value instanceof Long number) {
-            out.writeNumber(number);
-        } else if (value instanceof Number number) {
-            out.writeNumber(number.toString());
-        } else if (value instanceof RawValue json) {
-            out.writeRawValue(json.rawValue().toString());
-        } else if (value == null) {
-            out.writeNull();
-        } else {
-            out.writeString(word(value));
+        @Override
+        public int hashCode() {
+            return 0;
         }
     }
 
-    /** Returns the text of a value; for an enum constant, its declared wire name. */
-    public static String word(Object value) {
-        if (!(value instanceof Enum<?> constant)) {
-            return value.toString();
-        }
-        try {
-            JsonProperty property =
-                    constant.getDeclaringClass().getField(constant.name()).getAnnotation(JsonProperty.class);
-            return property != null ? property.value() : constant.name().toLowerCase(Locale.ROOT);
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("an enum constant is a public field", e);
+    private static final class MillisecondsSerializer extends JsonSerializer<Duration> {
+        @Override
+        public void serialize(Duration duration, JsonGenerator out, SerializerProvider provider) throws IOException {
+            out.writeNumber(duration.toMillis());
         }
     }
 }

@@ -1,23 +1,27 @@
 package io.stretchc.recovery.codec;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.FormatException;
-import io.stretchc.codec.JsonTree;
-import io.stretchc.codec.Kinds;
+import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.Lines;
-import io.stretchc.codec.Mapping;
+import io.stretchc.codec.RecordMapper;
 import io.stretchc.platform.hash.Sha256;
-import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.journal.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * Reads and writes journals, see {@code schema/journal.schema.json}: a line of JSON for each entry, numbered from 1, only ever appended to. Each line ends in {@code sum}, digits of the SHA-256 of the line before it and of its own beginning, so that an edited journal is recognised; it decides which steps count as done. A last line without its end was cut off by a crash and is ignored: what it would have announced was not done.
+ * Reads and writes journals; see {@code schema/journal.schema.json}. A journal is append-only, with one numbered line
+ * of JSON per entry.
+ *
+ * <p>The journal decides which steps count as done, so edits must be detected: each line ends with a {@code sum} over
+ * the previous line and itself. A last line without a line break was truncated by a crash. It is ignored, since the
+ * action that it would have announced had not begun.
  */
 public final class JournalCodec {
     /** The version of the format. */
@@ -28,38 +32,37 @@ public final class JournalCodec {
     private static final String DAMAGED =
             "Restore the file as it was, or check with `stretchc status` what was done, and make a new plan.";
 
-    private static final String EVENT = "event";
-    private final Kinds kinds = Kinds.of(Entry.class);
+    private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT, "event");
 
     /** The result of reading a file. */
     public sealed interface Reading {
         /**
-         * A journal.
+         * A valid journal.
          *
-         * @param bytes the length of the complete lines; what follows was cut off and must be overwritten
-         * @param last the last complete line with its end; empty when there is none
+         * @param bytes the length of the complete lines; anything after them is truncated and must be overwritten
+         * @param last the last complete line with its line break; empty if there is none
          */
         record Good(List<Entry> entries, long bytes, String last) implements Reading {}
 
-        /** Not a journal that this program can use. The reason and the way out are sentences. */
+        /** A file that is not a usable journal. Reason and remedy are complete sentences. */
         record Bad(String reason, String wayOut) implements Reading {}
     }
 
     /**
-     * Formats an entry as a line, with its end.
+     * Formats an entry as a line, with its line break.
      *
-     * @param before the line before it; empty for the first line
+     * @param before the previous line; empty for the first line
      */
     public String line(int number, String before, Entry entry) {
-        var fields = new LinkedHashMap<String, Object>();
-        fields.put("n", number);
-        fields.put("at", entry.at().toString());
-        fields.put(EVENT, Mapping.of(entry.getClass()).kind());
+        ObjectNode stored = MAPPER.toTree(entry);
+        ObjectNode fields = stored.objectNode().put("n", number);
+        fields.set("at", stored.remove("at"));
+        fields.set("event", stored.remove("event"));
         if (entry instanceof Entry.Opened) {
             fields.put("format", FORMAT);
         }
-        fields.putAll(Mapping.of(entry.getClass()).tree(entry, EVENT)); // `at` keeps its place
-        String begin = JsonResult.line(fields);
+        fields.setAll(stored);
+        String begin = JsonText.line(fields);
         begin = begin.substring(0, begin.length() - 1);
         return begin + SUM + sum(before, begin) + "\"}\n";
     }
@@ -88,14 +91,15 @@ public final class JournalCodec {
                     }
                     break;
                 }
-                Map<String, Object> fields = JsonTree.read(line);
-                if (!Integer.valueOf(number).equals(fields.get("n"))) {
+                ObjectNode fields = MAPPER.parseObject(line);
+                if (fields.path("n").intValue() != number) {
                     throw new FormatException("it has the number " + fields.get("n"));
                 }
-                if (number == 1 && fields.get("format") instanceof Integer format && format != FORMAT) {
-                    return otherFormat(format);
+                JsonNode format = fields.path("format");
+                if (number == 1 && format.isInt() && format.intValue() != FORMAT) {
+                    return otherFormat(format.intValue());
                 }
-                var entry = (Entry) kinds.read(fields, EVENT);
+                Entry entry = MAPPER.read(fields, Entry.class);
                 if ((number == 1) != (entry instanceof Entry.Opened)) {
                     throw new FormatException("a journal has `opened` once, at its beginning");
                 }
@@ -115,8 +119,8 @@ public final class JournalCodec {
     }
 
     /**
-     * Returns whether a line that was cut off is the beginning of an entry, and not another kind of file, which `apply` would
-     * cut to nothing. After a power failure, a file system may have written zeros instead.
+     * Returns whether a truncated line can be the start of an entry. Otherwise the file is not a journal, and {@code
+     * apply} must not overwrite it. After a power failure, a file system may have left zeros instead.
      */
     private static boolean begins(String line, int number) {
         String begin = "{\"n\":" + number + ",";

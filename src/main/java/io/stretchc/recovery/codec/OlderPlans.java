@@ -1,75 +1,73 @@
 package io.stretchc.recovery.codec;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.FormatException;
-import io.stretchc.codec.Mapping;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /**
- * Converts the plans of older releases, from each format to the next. A plan keeps the id of its file, since approvals and
- * journals are bound to it; its steps stay what they were when somebody approved them.
+ * Migrates plans of earlier formats. A migrated plan keeps the id of its file, because approvals and journals are bound
+ * to that id, and it keeps the steps that were approved.
  */
 final class OlderPlans {
-    /** What has to change in a plan of format 1, of format 2, and so on, to make one of the next format. */
-    private static final List<List<Change>> CHANGES = List.of(List.of(
-            // the hash of format 1 covered the text of Java records, which no other release can make
-            plan -> mapping(plan, "topology").put("hash", ""),
-            OlderPlans::saveFirst));
-
-    private interface Change {
-        void make(Map<String, Object> plan) throws FormatException;
-    }
-
     private OlderPlans() {}
 
-    /** Changes the tree of a plan to the present format. */
-    static void convert(int format, Map<String, Object> plan) throws FormatException {
-        for (List<Change> next : CHANGES.subList(format - 1, CHANGES.size())) {
-            for (Change change : next) {
-                change.make(plan);
-            }
+    /** Changes the tree of a plan, in place, to the current format. */
+    static void migrate(int format, ObjectNode plan) throws FormatException {
+        if (format == 1) {
+            clearTopologyHash(plan);
+            requireSavedMetaLog(plan);
         }
+    }
+
+    /** The hash of format 1 covered the text of Java records, which no other version of stretchc can reproduce. */
+    private static void clearTopologyHash(ObjectNode plan) throws FormatException {
+        if (!(plan.get("topology") instanceof ObjectNode topology)) {
+            throw new FormatException("`topology` is missing, or is not a mapping");
+        }
+        topology.put("hash", "");
     }
 
     /**
-     * Adds the condition {@code meta_saved} to the first step that starts an empty member, as plans of format 2 have it: the
-     * releases with format 1 did not know that nats-server needs this.
+     * Adds the precondition {@code meta_saved} to the first step that starts a meta group member on an empty store. Some
+     * versions of nats-server need it, and plans of format 1 lack it.
      */
-    private static void saveFirst(Map<String, Object> plan) throws FormatException {
-        if (ServerVersion.parse(String.valueOf(plan.get("version")))
+    private static void requireSavedMetaLog(ObjectNode plan) throws FormatException {
+        boolean needed = ServerVersion.parse(plan.path("version").asText())
                 .filter(ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS::isTrueFor)
-                .isEmpty()) {
+                .isPresent();
+        if (!needed) {
             return;
         }
-        List<Object> answering = List.of();
-        for (Object each : list(plan, "steps")) {
-            Map<String, Object> step = Mapping.keyed(each, "steps");
-            Map<String, Object> action = mapping(step, "action");
-            for (Object after : list(step, "after")) {
-                Map<String, Object> condition = Mapping.keyed(after, "after");
-                if (answering.isEmpty() && "answering".equals(condition.get("kind"))) {
-                    answering = list(condition, "servers");
+        ArrayNode survivors = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode step : requireList(plan, "steps")) {
+            for (JsonNode condition : requireList(step, "after")) {
+                if (survivors.isEmpty() && condition.path("kind").asText().equals("answering")) {
+                    survivors = requireList(condition, "servers");
                 }
             }
-            boolean member = "server".equals(action.get("role")) || "stand_in".equals(action.get("role"));
-            if (member && Boolean.TRUE.equals(action.get("blank"))) {
-                list(step, "before").add(new LinkedHashMap<>(Map.of("kind", "meta_saved", "servers", answering)));
+            if (startsEmptyMember(step.path("action"))) {
+                requireList(step, "before")
+                        .addObject()
+                        .put("kind", "meta_saved")
+                        .set("servers", survivors);
                 return;
             }
         }
     }
 
-    private static Map<String, Object> mapping(Map<String, Object> tree, String key) throws FormatException {
-        return Mapping.keyed(tree.get(key), key);
+    private static boolean startsEmptyMember(JsonNode action) {
+        String role = action.path("role").asText();
+        return (role.equals("server") || role.equals("stand_in"))
+                && action.path("blank").booleanValue();
     }
 
-    @SuppressWarnings("unchecked") // readers create only lists of objects
-    private static List<Object> list(Map<String, Object> tree, String key) throws FormatException {
-        if (tree.get(key) instanceof List<?> list) {
-            return (List<Object>) list;
+    private static ArrayNode requireList(JsonNode parent, String key) throws FormatException {
+        if (parent.get(key) instanceof ArrayNode list) {
+            return list;
         }
         throw new FormatException("`" + key + "` is missing, or is not a list");
     }

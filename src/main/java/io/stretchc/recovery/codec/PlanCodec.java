@@ -3,12 +3,15 @@ package io.stretchc.recovery.codec;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.CanonicalYaml;
 import io.stretchc.codec.CanonicalYamlReader;
 import io.stretchc.codec.FormatException;
+import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.Lines;
-import io.stretchc.codec.Mapping;
+import io.stretchc.codec.RecordMapper;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.BoundedInput;
 import io.stretchc.recovery.plan.Plan;
@@ -23,40 +26,40 @@ import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads and writes plans, see {@code schema/plan.schema.json}: YAML in one fixed form, the same bytes for the same plan. The id is the hash of the text without its head, so that a plan that was changed by hand differs from the one that was approved.
+ * Reads and writes plan files; see {@code schema/plan.schema.json}. The same plan always has the same bytes. Its id is
+ * the hash of the text below the header, so a plan that was edited by hand no longer matches the id that was approved.
  */
 public final class PlanCodec {
     /** The version of the format. */
     public static final int FORMAT = 2;
 
-    /** The placeholder in a head until the id is known. */
+    /** The placeholder in the header until the id is known. */
     public static final String UNKNOWN_ID = "sha256:" + "0".repeat(64);
 
     private static final String TITLE = "# A plan of stretchc.";
     private static final String HEAD = TITLE + " Its id covers every line below: do not edit it, plan again.\n";
-    /** Title, format and id. */
+    /** The header has three lines: title, format and id. */
     private static final int HEAD_LINES = 3;
 
+    private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT);
     private static final Pattern FORMAT_LINE = Pattern.compile("format: ([1-9][0-9]{0,8})");
 
     /** The result of reading a file. */
     public sealed interface Reading {
-        /** A plan as it was written. */
+        /** A valid plan, with the id of its file. */
         record Good(Plan plan, String id) implements Reading {}
 
-        /** Not a valid plan. The reason is a sentence that says what to do. */
+        /** An invalid plan. The reason is a complete message, with the remedy. */
         record Bad(String reason) implements Reading {}
 
-        /** A plan of a newer release, in a format that this one does not know. The reason says what to do. */
+        /** A plan that a newer stretchc wrote, in a format unknown to this one. */
         record OtherFormat(String reason) implements Reading {}
     }
 
@@ -71,12 +74,9 @@ public final class PlanCodec {
         return head(FORMAT, content(plan, body)) + body.toString(StandardCharsets.UTF_8);
     }
 
-    /** All but format and id, keys in the order of the file. */
-    private static Map<String, Object> tree(Plan plan) {
-        return Mapping.of(Plan.class).tree(plan);
-    }
-
-    /** The lines above the content, as UTF-8. They have the same length for every plan, so that they can be written before the id is known. */
+    /**
+     * Returns the header as UTF-8. Its length is the same for every plan, so it can be written before the id is known.
+     */
     public static byte[] headBytes(String id) {
         return head(FORMAT, id).getBytes(StandardCharsets.UTF_8);
     }
@@ -85,7 +85,7 @@ public final class PlanCodec {
     public static String content(Plan plan, OutputStream out) {
         MessageDigest digest = Sha256.begin();
         try {
-            CanonicalYaml.write(plan, new DigestOutputStream(out, digest));
+            CanonicalYaml.write(MAPPER.toTokens(plan), new DigestOutputStream(out, digest));
             return Sha256.named(digest);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -101,18 +101,17 @@ public final class PlanCodec {
         return json(plan, id(plan));
     }
 
-    /** The plan as JSON, with the id under which it was approved: a plan that an older release made keeps the id of its file. */
+    /** Formats the plan as JSON under the given id. A migrated plan keeps the id of its file. */
     public String json(Plan plan, String id) {
-        var tree = new LinkedHashMap<String, Object>();
-        tree.put("format", FORMAT);
-        tree.put("id", id);
-        tree.putAll(tree(plan));
+        ObjectNode tree =
+                JsonNodeFactory.instance.objectNode().put("format", FORMAT).put("id", id);
+        tree.setAll(MAPPER.toTree(plan));
         var indent = new DefaultIndenter("  ", "\n");
         var printer = new DefaultPrettyPrinter().withArrayIndenter(indent).withObjectIndenter(indent);
         try {
-            return new ObjectMapper().writer(printer).writeValueAsString(tree) + "\n";
+            return MAPPER.writer().with(printer).writeValueAsString(tree) + "\n";
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("maps and texts can always be written", e);
+            throw new IllegalStateException("a tree can always be written", e);
         }
     }
 
@@ -152,27 +151,27 @@ public final class PlanCodec {
                             : "line " + (lines.size() + 1) + " cannot be read: " + e.getMessage());
         }
         try {
-            Map<String, Object> tree = CanonicalYamlReader.read(lines);
-            OlderPlans.convert(format, tree);
-            Plan plan = plan(tree);
+            ObjectNode tree = CanonicalYamlReader.read(lines);
+            OlderPlans.migrate(format, tree);
+            Plan plan = MAPPER.read(tree, Plan.class);
+            validateSteps(plan);
             String id = Sha256.named(body);
-            boolean same = !source.cutOff()
-                    && (format == FORMAT ? id.equals(id(plan)) : complete(tree, plan))
-                    && head(format, id).equals(String.join("\n", lines.subList(0, HEAD_LINES)) + "\n");
-            return same
-                    ? new Reading.Good(plan, id)
-                    : bad("it was changed after it was made: the id no longer matches its content");
+            boolean contentMatches = format == FORMAT ? id.equals(id(plan)) : hasSameContent(tree, plan);
+            if (source.cutOff() || !contentMatches || !head(format, id).equals(headerOf(lines))) {
+                return bad("it was changed after it was made: the id no longer matches its content");
+            }
+            return new Reading.Good(plan, id);
         } catch (FormatException e) {
             return bad(String.valueOf(e.getMessage()));
         }
     }
 
-    /**
-     * Reads a plan from a tree. It requires everything that each plan of the planner has and that users of plans rely on, so
-     * that a forged file is refused when it is read, not when it is shown or applied.
-     */
-    private static Plan plan(Map<String, Object> tree) throws FormatException {
-        var plan = (Plan) Mapping.of(Plan.class).read(tree);
+    private static String headerOf(List<String> lines) {
+        return String.join("\n", lines.subList(0, HEAD_LINES)) + "\n";
+    }
+
+    /** Checks what every plan of the planner has, so that a forged file is refused before it is shown or applied. */
+    private static void validateSteps(Plan plan) throws FormatException {
         var ids = new TreeSet<String>();
         for (Step step : plan.steps()) {
             if (!ids.add(step.id().text())) {
@@ -191,17 +190,16 @@ public final class PlanCodec {
                 && !ids.contains(plan.pointOfNoReturn().text())) {
             throw new FormatException("`point_of_no_return` is not one of its steps");
         }
-        return plan;
     }
 
-    /** Returns whether the plan has all that its file has, so that what is shown is what was approved. */
-    private static boolean complete(Map<String, Object> tree, Plan plan) {
-        var content = new LinkedHashMap<>(tree);
-        content.keySet().removeAll(List.of("format", "id"));
-        return content.equals(tree(plan));
+    /** Returns whether the plan holds everything in its file, so that what is shown is what was approved. */
+    private static boolean hasSameContent(ObjectNode file, Plan plan) throws FormatException {
+        // Both sides are parsed from text, so that equal numbers are nodes of the same type.
+        JsonNode stored = MAPPER.parseObject(file.toString()).without(List.of("format", "id"));
+        return stored.equals(MAPPER.parseObject(MAPPER.toTree(plan).toString()));
     }
 
-    /** The format that a plan names below its title, so that nothing else of an unknown format has to be read. */
+    /** Parses the second line of the header, so that nothing else of an unknown format has to be read. */
     private static Optional<Integer> format(String line) {
         Matcher format = FORMAT_LINE.matcher(line);
         return format.matches() ? Optional.of(Integer.valueOf(format.group(1))) : Optional.empty();

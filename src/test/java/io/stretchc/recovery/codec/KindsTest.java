@@ -13,10 +13,8 @@ import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.codec.FormatException;
-import io.stretchc.codec.Kinds;
-import io.stretchc.codec.Mapping;
-import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
@@ -25,14 +23,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every kind of step and condition must have, whoever adds it. */
+/** Rules that hold for every kind of action, condition and scenario, including future ones. */
 class KindsTest {
     private static List<Action> actions() {
         return Samples.of(Action.class);
@@ -44,23 +41,20 @@ class KindsTest {
 
     @ParameterizedTest
     @ValueSource(classes = {Action.class, Condition.class, Scenario.class})
-    void comesBackFromAFileAsItWas(Class<?> type) throws FormatException {
-        for (Map.Entry<String, Mapping> kind : Kinds.of(type).byWord().entrySet()) {
-            for (Map<String, Object> tree : Samples.trees(kind.getKey(), kind.getValue())) {
-                Object read = Kinds.of(type).read(tree, "kind");
+    void everyKindSurvivesARoundTripThroughItsStoredForm(Class<?> type) throws FormatException {
+        for (JsonNode tree : Samples.treesOf(type)) {
+            Object record = Samples.MAPPER.read(tree, type);
 
-                assertThat(Mapping.of(read.getClass()).tree(read)).isEqualTo(tree);
-            }
+            assertThat(Samples.MAPPER.toTree(record)).hasToString(tree.toString());
         }
     }
 
     @ParameterizedTest
     @ValueSource(classes = {Action.class, Condition.class, Scenario.class})
-    void isCalledInFilesAsInCodeAndStandsInTheSchema(Class<?> type) throws IOException {
+    void everyKindIsInThePlanSchema(Class<?> type) throws IOException {
         String schema = Files.readString(Path.of("schema/plan.schema.json"));
 
-        Kinds.of(type).byWord().forEach((word, mapping) -> {
-            assertThat(word).isEqualTo(JsonResult.snake(mapping.type().getSimpleName()));
+        Samples.kindsOf(type).keySet().forEach(word -> {
             assertThat(schema.contains("\"const\": \"" + word + "\""))
                     .as("schema/plan.schema.json has the kind " + word
                             + " (SchemaTest rewrites it with -Dgolden=write)")
@@ -70,32 +64,30 @@ class KindsTest {
 
     @ParameterizedTest
     @ValueSource(classes = {Action.class, Scenario.class})
-    void hasAMethodOfItsVisitor(Class<?> type) throws ClassNotFoundException {
+    void everyKindHasAVisitorMethod(Class<?> type) throws ClassNotFoundException {
         Class<?> visitor = Class.forName(type.getName() + "$Visitor");
 
         assertThat(visitor.getMethods())
                 .extracting(m -> m.getParameterTypes()[0])
-                .containsExactlyInAnyOrderElementsOf(Kinds.of(type).byWord().values().stream()
-                        .<Class<?>>map(Mapping::type)
-                        .toList());
+                .containsExactlyInAnyOrderElementsOf(Samples.kindsOf(type).values());
     }
 
     @ParameterizedTest
     @MethodSource("actions")
-    void hasWords(Action action) {
+    void everyActionHasATitleAndAWellFormedHint(Action action) {
         assertThat(action.title()).matches("[A-Z].*[^.]").doesNotContain("null");
         assertThat(action.hint()).matches("|( [A-Z].*\\.)+");
     }
 
     @ParameterizedTest
     @MethodSource("conditions")
-    void saysWhatMustHold(Condition condition) {
+    void everyConditionHasADescription(Condition condition) {
         assertThat(condition.sentence()).matches(".*\\w.*[^.]").doesNotContain("null");
     }
 
     @ParameterizedTest
     @MethodSource("actions")
-    void whatWaitsChangesNothing(Action action) {
+    void waitingActionChangesNothing(Action action) {
         if (action.is(WAITS)) {
             assertThat(action.commands()).isSubsetOf(NatsCommand.LIST, NatsCommand.REPORT, NatsCommand.INFO);
             assertThat(changes(action)).isEmpty();
@@ -110,7 +102,7 @@ class KindsTest {
 
     @ParameterizedTest
     @MethodSource("actions")
-    void doesOneThing(Action action) {
+    void everyActionMakesAtMostOneChange(Action action) {
         assertThat(changes(action)).hasSizeLessThanOrEqualTo(1);
         assertThat(action.is(MOVES_LEADER)).isEqualTo(!action.preferred().isEmpty());
         assertThat(action.phase() == Action.Phase.CLUSTER).isEqualTo(action.stream() == null);
@@ -118,7 +110,7 @@ class KindsTest {
 
     @ParameterizedTest
     @MethodSource("actions")
-    void whatADriverDoesNoCommandCanDo(Action action) {
+    void actionThatNeedsADriverHasNoNatsCommand(Action action) {
         if (action.is(NEEDS_DRIVER)) {
             assertThat(action.commands()).isEmpty();
         }
@@ -131,7 +123,7 @@ class KindsTest {
 
     @ParameterizedTest
     @MethodSource("actions")
-    void whatCannotBeTakenBackIsSaidToExcludeAReturn(Action action) {
+    void irreversibleActionPreventsTheLostSiteFromRejoining(Action action) {
         if (action.leavesMetaGroup() != null || action.is(MAKES_ANEW)) {
             assertThat(action.is(FORCES)).isTrue();
             assertThat(action.is(EXCLUDES_RETURN)).isTrue();

@@ -1,93 +1,138 @@
 package io.stretchc.recovery.codec;
 
-import io.stretchc.codec.Form;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.stretchc.codec.FormatException;
-import io.stretchc.codec.Kinds;
-import io.stretchc.codec.Mapping;
+import io.stretchc.codec.KeyPolicy;
+import io.stretchc.codec.RecordMapper;
+import io.stretchc.codec.StoredField;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.json.WireNames;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * Samples of every kind of a sealed type, made from what the codec knows of their components: with and without what may be
- * missing, and with every word of an enum. A new kind has its samples at once.
+ * Generates samples of every kind of a sealed type from its stored fields: with and without each optional value, and with
+ * every enum value. A new kind has samples without further work.
  */
 public final class Samples {
+    static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT);
+
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final String NAME = "us_1";
     private static final String HASH = "0f".repeat(32);
 
     private Samples() {}
 
-    /** The samples of all kinds. */
-    public static <T> List<T> of(Class<T> type) {
+    public static <T> List<T> of(Class<T> sealedType) {
         var samples = new ArrayList<T>();
-        Kinds.of(type)
-                .byWord()
-                .forEach((word, mapping) -> trees(word, mapping).forEach(tree -> {
-                    try {
-                        samples.add(type.cast(mapping.read(tree)));
-                    } catch (FormatException e) {
-                        throw new IllegalStateException(word, e);
-                    }
-                }));
+        for (ObjectNode tree : treesOf(sealedType)) {
+            try {
+                samples.add(MAPPER.read(tree, sealedType));
+            } catch (FormatException e) {
+                throw new IllegalStateException(tree.toString(), e);
+            }
+        }
         return samples;
     }
 
-    /** The same as they stand in a file. */
-    static List<Map<String, Object>> trees(String word, Mapping mapping) {
-        return fields(List.of(Map.of("kind", word)), mapping);
-    }
-
-    private static List<Map<String, Object>> fields(List<Map<String, Object>> begun, Mapping mapping) {
-        List<Map<String, Object>> all = begun;
-        for (Mapping.Part part : mapping.parts()) {
-            all = part.form() == null ? fields(all, Mapping.of(part.type())) : with(all, part, part.form());
-        }
-        return all;
-    }
-
-    private static List<Map<String, Object>> with(List<Map<String, Object>> begun, Mapping.Part part, Form form) {
-        var all = new ArrayList<Map<String, Object>>();
-        for (Map<String, Object> tree : begun) {
-            if (part.optional()) {
-                all.add(tree);
+    /** Returns the record classes of a sealed type, by their wire names. */
+    static SortedMap<String, Class<?>> kindsOf(Class<?> sealedType) {
+        var kinds = new TreeMap<String, Class<?>>();
+        for (Class<?> permitted : sealedType.getPermittedSubclasses()) {
+            if (permitted.isRecord()) {
+                kinds.put(WireNames.kindOf(permitted), permitted);
+            } else {
+                kinds.putAll(kindsOf(permitted));
             }
-            for (Object value : values(form)) {
-                if (!part.optional() || !value.equals(false)) {
-                    var longer = new LinkedHashMap<>(tree);
-                    longer.put(part.key(), value);
-                    all.add(longer);
+        }
+        return kinds;
+    }
+
+    /** Returns the samples in their stored form. */
+    static List<ObjectNode> treesOf(Class<?> sealedType) {
+        var trees = new ArrayList<ObjectNode>();
+        kindsOf(sealedType)
+                .forEach((kind, record) ->
+                        trees.addAll(addFields(List.of(NODES.objectNode().put("kind", kind)), record)));
+        return trees;
+    }
+
+    private static List<ObjectNode> addFields(List<ObjectNode> partialTrees, Class<?> record) {
+        List<ObjectNode> trees = partialTrees;
+        for (StoredField field : StoredField.allOf(record)) {
+            trees = field.isInline() ? addFields(trees, field.type()) : addField(trees, field);
+        }
+        return trees;
+    }
+
+    private static List<ObjectNode> addField(List<ObjectNode> partialTrees, StoredField field) {
+        var trees = new ArrayList<ObjectNode>();
+        for (ObjectNode tree : partialTrees) {
+            if (field.optional()) {
+                trees.add(tree);
+            }
+            for (JsonNode value : valuesOf(field)) {
+                if (!field.optional() || !value.equals(BooleanNode.FALSE)) {
+                    trees.add(tree.deepCopy().set(field.key(), value));
                 }
             }
         }
-        return all;
+        return trees;
     }
 
-    private static List<?> values(Form form) {
-        if (form instanceof Form.Text text) {
-            String rest = text.pattern() == null || text.pattern().matcher(NAME).matches() ? NAME : HASH;
-            return text.mayBeEmpty() ? List.of(text.prefix() + rest, text.prefix()) : List.of(text.prefix() + rest);
+    private static List<JsonNode> valuesOf(StoredField field) {
+        var values = new ArrayList<JsonNode>(nonEmptyValues(field, field.elementType()));
+        boolean mayBeEmpty = KeyPolicy.EXPLICIT.allowsEmpty(field);
+        if (field.type() == List.class) {
+            JsonNode list = NODES.arrayNode().add(values.get(0));
+            return mayBeEmpty && !field.optional() ? List.of(list, NODES.arrayNode()) : List.of(list);
         }
-        if (form instanceof Form.Word word) {
-            return word.values().stream().map(Form.Word::of).toList();
+        if (mayBeEmpty && !field.optional() && isText(field.type())) {
+            values.add(TextNode.valueOf(field.prefix()));
         }
-        if (form instanceof Form.Items items) {
-            List<?> one = List.of(values(items.each()).get(0));
-            return items.mayBeEmpty() ? List.of(one, List.of()) : List.of(one);
+        return values;
+    }
+
+    private static List<? extends JsonNode> nonEmptyValues(StoredField field, Class<?> type) {
+        if (isText(type)) {
+            boolean acceptsName =
+                    field.pattern() == null || field.pattern().matcher(NAME).matches();
+            return List.of(TextNode.valueOf(field.prefix() + (acceptsName ? NAME : HASH)));
         }
-        if (form instanceof Form.Plain plain) {
-            return plain.type() == Boolean.class ? List.of(true, false) : List.of(7L);
+        if (type.isEnum()) {
+            return wireNamesOf(type).stream().map(TextNode::valueOf).toList();
         }
-        if (form instanceof Form.Parsed) {
-            return List.of("2.12.15"); // versions are all that is parsed
+        if (type == boolean.class || type == Boolean.class) {
+            return List.of(BooleanNode.TRUE, BooleanNode.FALSE);
         }
-        if (form instanceof Form.Count) {
-            return List.of(3L);
+        if (type == long.class) {
+            return List.of(LongNode.valueOf(7));
         }
-        if (form instanceof Form.Nested nested) {
-            return fields(List.of(Map.of()), nested.mapping());
+        if (type == int.class || type == Integer.class) {
+            return List.of(IntNode.valueOf(3));
         }
-        throw new IllegalStateException("no sample of " + form);
+        if (type == ServerVersion.class) {
+            return List.of(TextNode.valueOf("2.12.15"));
+        }
+        return addFields(List.of(NODES.objectNode()), type);
+    }
+
+    static boolean isText(Class<?> type) {
+        return type == String.class || StoredField.isName(type);
+    }
+
+    static List<String> wireNamesOf(Class<?> enumType) {
+        return Arrays.stream(enumType.getEnumConstants())
+                .map(constant -> WireNames.of((Enum<?>) constant))
+                .toList();
     }
 }

@@ -4,18 +4,20 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.stretchc.codec.Form;
-import io.stretchc.codec.Kinds;
-import io.stretchc.codec.Mapping;
+import io.stretchc.codec.FieldCodec;
+import io.stretchc.codec.KeyPolicy;
+import io.stretchc.codec.RecordValidator;
+import io.stretchc.codec.StoredField;
 import io.stretchc.golden.GoldenFile;
-import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -23,15 +25,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * The schemas of plans and journals are what the codecs write and read, word by word. The descriptions are written in the
- * schemas, and stay when these are made again.
+ * Generates the JSON schemas of plans and journals from their records, and compares them with the files in {@code
+ * schema}. Descriptions are written in those files, and are kept when {@code -Dgolden=write} rewrites them.
  */
 class SchemaTest {
     /** Records and sealed types that stand in others. */
     private final Map<String, Object> definitions = new TreeMap<>();
 
     @Test
-    void ofPlans() throws IOException {
+    void planSchemaMatchesThePlanRecords() throws IOException {
         var head = new LinkedHashMap<String, Object>();
         head.put("format", constant((long) PlanCodec.FORMAT, "Version of this format."));
         head.put(
@@ -46,14 +48,14 @@ class SchemaTest {
                 "The ordered steps of a scenario, as stretchc plan makes them from a topology and a snapshot. The file"
                         + " is canonical: the same plan always has the same bytes, and a file in any other form is"
                         + " refused. The JSON of stretchc show has the same keys.");
-        schema.putAll(object(Mapping.of(Plan.class), head, Map.of()));
+        schema.putAll(object(Plan.class, head, Map.of()));
         schema.put("definitions", definitions);
 
         mustHold("schema/plan.schema.json", schema);
     }
 
     @Test
-    void ofJournals() throws IOException {
+    void journalSchemaMatchesTheEntryRecords() throws IOException {
         var schema = schema(
                 "urn:stretchc:journal:1",
                 "Entry of a journal of stretchc apply",
@@ -62,7 +64,7 @@ class SchemaTest {
                         + " edited journal. Each line is on disk before the action that it announces; a last line without"
                         + " its end was cut off and is ignored.");
         var lines = new ArrayList<Object>();
-        Kinds.of(Entry.class).byWord().forEach((word, entry) -> {
+        Samples.kindsOf(Entry.class).forEach((word, entry) -> {
             var head = new LinkedHashMap<String, Object>();
             head.put("n", described(number(1), "Number of the line."));
             head.put("at", with(type("string"), "format", "date-time"));
@@ -90,10 +92,10 @@ class SchemaTest {
     }
 
     /** A mapping with the keys of a record between others. */
-    private Map<String, Object> object(Mapping mapping, Map<String, Object> head, Map<String, Object> tail) {
+    private Map<String, Object> object(Class<?> record, Map<String, Object> head, Map<String, Object> tail) {
         var properties = new LinkedHashMap<>(head);
         var required = new ArrayList<String>(head.keySet());
-        add(mapping, properties, required);
+        add(record, properties, required);
         properties.putAll(tail);
         required.addAll(tail.keySet());
         Map<String, Object> object = type("object");
@@ -103,59 +105,69 @@ class SchemaTest {
         return object;
     }
 
-    private void add(Mapping mapping, Map<String, Object> properties, List<String> required) {
-        for (Mapping.Part part : mapping.parts()) {
-            if (part.form() == null) {
-                add(Mapping.of(part.type()), properties, required);
-            } else if (properties.putIfAbsent(part.key(), form(part.form())) == null && !part.optional()) {
-                required.add(part.key());
+    private void add(Class<?> record, Map<String, Object> properties, List<String> required) {
+        for (StoredField field : StoredField.allOf(record)) {
+            if (field.isInline()) {
+                add(field.type(), properties, required);
+            } else if (properties.putIfAbsent(field.key(), schemaOf(field)) == null && !field.optional()) {
+                required.add(field.key());
             }
         }
     }
 
-    private Map<String, Object> form(Form form) {
-        if (form instanceof Form.Text text) {
-            return text.pattern() != null || !text.prefix().isEmpty()
-                    ? text("^" + text.prefix() + (text.pattern() == null ? ".+" : text.pattern()) + "$", "")
-                    : text.mayBeEmpty() ? type("string") : with(type("string"), "minLength", 1);
+    private Map<String, Object> schemaOf(StoredField field) {
+        int minimumSize = KeyPolicy.EXPLICIT.allowsEmpty(field) ? 0 : 1;
+        if (field.type() != List.class) {
+            return schemaOf(field, field.type(), minimumSize);
         }
-        if (form instanceof Form.Word word) {
-            var words = new ArrayList<String>();
-            if (word.missing()) {
-                words.add(Form.Word.NONE);
+        Map<String, Object> list = type("array");
+        if (minimumSize > 0) {
+            list.put("minItems", minimumSize);
+        }
+        return with(list, "items", schemaOf(field, field.elementType(), 1));
+    }
+
+    private Map<String, Object> schemaOf(StoredField field, Class<?> type, int minimumSize) {
+        if (Samples.isText(type)) {
+            return textSchema(field, minimumSize);
+        }
+        if (type.isEnum()) {
+            var values = new ArrayList<>(Samples.wireNamesOf(type));
+            if (KeyPolicy.EXPLICIT.hasNullPlaceholder(field)) {
+                values.add(0, new FieldCodec.NullPlaceholder(field).placeholder());
             }
-            word.values().forEach(v -> words.add(Form.Word.of(v)));
-            return with(new LinkedHashMap<>(), "enum", words);
+            return with(new LinkedHashMap<>(), "enum", values);
         }
-        if (form instanceof Form.Items items) {
-            Map<String, Object> list = type("array");
-            return with(items.mayBeEmpty() ? list : with(list, "minItems", 1), "items", form(items.each()));
+        if (type == boolean.class || type == Boolean.class) {
+            return type("boolean");
         }
-        if (form instanceof Form.Plain plain) {
-            return plain.type() == Boolean.class ? type("boolean") : number(0);
+        if (type == long.class) {
+            return number(0);
         }
-        if (form instanceof Form.Count count) {
-            return with(number(count.least()), "maximum", Form.Count.MOST);
+        if (type == int.class || type == Integer.class) {
+            return with(number(minimumSize), "maximum", RecordValidator.MAX_COUNT);
         }
-        if (form instanceof Form.Time) {
-            return with(number(0), "maximum", Form.Time.LONGEST);
+        if (type == Duration.class) {
+            return with(number(0), "maximum", RecordValidator.MAX_SECONDS);
         }
-        if (form instanceof Form.Parsed) {
-            return type("string");
+        if (type.isSealed()) {
+            var kinds = new ArrayList<Object>();
+            Samples.kindsOf(type)
+                    .forEach((kind, record) -> kinds.add(object(record, Map.of("kind", constant(kind, "")), Map.of())));
+            return defined(type, with(new LinkedHashMap<>(), "oneOf", kinds));
         }
-        if (form instanceof Form.Nested nested) {
-            return defined(nested.mapping().type(), object(nested.mapping(), Map.of(), Map.of()));
+        return StoredField.isScalar(type) ? type("string") : defined(type, object(type, Map.of(), Map.of()));
+    }
+
+    private static Map<String, Object> textSchema(StoredField field, int minimumLength) {
+        if (field.pattern() != null || !field.prefix().isEmpty()) {
+            return text("^" + field.prefix() + (field.pattern() == null ? ".+" : field.pattern()) + "$", "");
         }
-        Form.OneOf oneOf = (Form.OneOf) form;
-        var kinds = new ArrayList<Object>();
-        oneOf.kinds()
-                .byWord()
-                .forEach((word, kind) -> kinds.add(object(kind, Map.of("kind", constant(word, "")), Map.of())));
-        return defined(oneOf.type(), with(new LinkedHashMap<>(), "oneOf", kinds));
+        return minimumLength == 0 ? type("string") : with(type("string"), "minLength", minimumLength);
     }
 
     private Map<String, Object> defined(Class<?> type, Map<String, Object> schema) {
-        String name = JsonResult.snake(type.getSimpleName());
+        String name = type.getSimpleName().replaceAll("(?<=.)([A-Z])", "_$1").toLowerCase(Locale.ROOT);
         definitions.put(name, schema);
         return with(new LinkedHashMap<>(), "$ref", "#/definitions/" + name);
     }
@@ -198,18 +210,11 @@ class SchemaTest {
                 .mustHold(new ObjectMapper().writer(printer).writeValueAsString(described) + "\n");
     }
 
-    /** The same with the descriptions, and the order of keys, of what there is. */
+    /** Copies the descriptions and the key order of the existing schema into the generated one. */
     private static Object described(Object made, @Nullable Object there) {
         if (made instanceof List<?> list) {
             return list.stream()
-                    .map(each -> described(
-                            each,
-                            there instanceof List<?> old
-                                    ? old.stream()
-                                            .filter(o -> kind(o).equals(kind(each)))
-                                            .findFirst()
-                                            .orElse(null)
-                                    : null))
+                    .map(each -> described(each, findSameKind(each, there)))
                     .toList();
         }
         if (!(made instanceof Map<?, ?> map)) {
@@ -236,5 +241,15 @@ class SchemaTest {
                                 instanceof Map<?, ?> word
                 ? Objects.requireNonNull(word.get("const"))
                 : schema;
+    }
+
+    private static @Nullable Object findSameKind(Object schema, @Nullable Object candidates) {
+        if (!(candidates instanceof List<?> list)) {
+            return null;
+        }
+        return list.stream()
+                .filter(candidate -> kind(candidate).equals(kind(schema)))
+                .findFirst()
+                .orElse(null);
     }
 }
