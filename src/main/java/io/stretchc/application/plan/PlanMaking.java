@@ -29,7 +29,9 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.UnsafePlanException;
 import io.stretchc.release.Technique;
 import io.stretchc.render.PlanView;
 import io.stretchc.render.TextPlan;
@@ -51,16 +53,16 @@ public final class PlanMaking {
 
     private final Console console;
     private final PlanRequest options;
-    private final PlanProof proof;
+    private final PlanVerifier verifier;
     private boolean written;
 
     public PlanMaking(Console console, PlanRequest options) {
         this(console, options, Simulator::prove);
     }
 
-    public PlanMaking(Console console, PlanRequest options, PlanProof.Prover prover) {
+    public PlanMaking(Console console, PlanRequest options, PlanVerifier.Prover prover) {
         this.console = console;
-        this.proof = new PlanProof(console, prover);
+        this.verifier = new PlanVerifier(prover);
         this.options = options;
     }
 
@@ -102,7 +104,7 @@ public final class PlanMaking {
         } catch (IOException | InvalidPathException e) {
             // a file that cannot be read is no plan that was begun
         }
-        return make(new RecommendationPresenter(console, proof, change, answers, typed()), technique, backups);
+        return make(new RecommendationPresenter(console, verifier, change, answers, typed()), technique, backups);
     }
 
     /** The purpose of relieving servers, which are named or in named sites, before they are stopped. */
@@ -180,6 +182,8 @@ public final class PlanMaking {
                     return ExitCode.REFUSED;
                 }
             }
+            console.waits("the plan is proved");
+            result = verifier.verify(input, result);
             return say(
                     topology,
                     (purpose instanceof RecommendationPresenter && result instanceof PlanResult.NothingToDo)
@@ -188,6 +192,9 @@ public final class PlanMaking {
                             ? release(result, topology, input)
                             : result,
                     input);
+        } catch (UnsafePlanException bug) {
+            PlannerBugReport.lines(bug).forEach(console::say);
+            return ExitCode.BUG;
         } catch (QueryFault | CredentialsException | BackupException e) {
             return console.end(ExitCode.of(e), e.getMessage());
         } catch (IOException e) {
@@ -257,11 +264,7 @@ public final class PlanMaking {
         Plan plan = ((PlanResult.Planned) result).plan();
         Path file = output();
         try (PlanSpool text = spool(plan)) {
-            console.waits("the plan is proved");
-            ExitCode proved = proof.judge(plan, input.about(plan.scenario().site()));
-            if (proved != ExitCode.OK) {
-                return proved;
-            }
+
             if (options.output() == null && console.terminal().out()) {
                 console.print(TextPlan.summary(new PlanView(plan, text.id(), KEPT), console.screen()));
                 console.say("This is a summary, and no file was written. Before you apply it, give the command again"

@@ -12,10 +12,12 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
-import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.PlanVerifier;
+import io.stretchc.recovery.simulate.UnsafePlanException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +29,7 @@ import java.util.Locale;
  * @param typed what ends a further command about the same cluster: the topology and the options of the login
  */
 public record RecommendationPresenter(
-        Console console, PlanProof proof, ConfigChangePlanner change, Answers answers, String typed)
+        Console console, PlanVerifier verifier, ConfigChangePlanner change, Answers answers, String typed)
         implements PlanMaking.Purpose {
     /**
      * What no look can show.
@@ -56,17 +58,21 @@ public record RecommendationPresenter(
                 null);
         Console quiet = console.quiet();
         var change = new ConfigChangePlanner(quiet, null, List.of(), false);
-        var choice =
-                new RecommendationPresenter(quiet, new PlanProof(quiet, Simulator::prove), change, Answers.NONE, typed);
+        var choice = new RecommendationPresenter(quiet, new PlanVerifier(), change, Answers.NONE, typed);
         try {
             return choice.steps(choice.search(topology, input).find());
+        } catch (UnsafePlanException bug) {
+            return List.of(PlannerBugReport.asNextStep(bug));
         } catch (CommandExitException e) {
             return List.of(); // the topology that a lab ran before has faults by now
         }
     }
 
     private ScenarioSelector search(LiveTopology topology, PlanInput input) {
-        return new ScenarioSelector(input, proof::plan, () -> proof.proved(input, change.of(topology, input)));
+        return new ScenarioSelector(
+                input,
+                (scoped, scenario) -> verifier.verify(scoped, Planner.plan(scoped, scenario)),
+                () -> verifier.verify(input, change.of(topology, input)));
     }
 
     @Override

@@ -68,7 +68,10 @@ final class EndStateCheck extends SafetyCheck {
             StreamGroup streamAtEnd = end.streams().get(stream.id());
             boolean wasWritable = stream.elects(trace.start().here());
             if (wasWritable && (streamAtEnd == null || streamAtEnd.leader() == null)) {
-                reportEndState(stream.id() + " accepted writes at the beginning, but does not at the end");
+                report(
+                        SafetyRule.END,
+                        stream.id(),
+                        stream.id() + " accepted writes at the beginning, but does not at the end");
             }
         }
     }
@@ -144,7 +147,7 @@ final class EndStateCheck extends SafetyCheck {
         for (StreamGroup stream : end.streams().values()) {
             boolean hasQuorum = stream.elects(reachable);
             if (drained.contains(stream.leader()) || (hasQuorum && !stream.elects(others))) {
-                reportEndState(stream.id() + " still needs one of " + drained);
+                report(SafetyRule.END, stream.id(), stream.id() + " still needs one of " + drained);
             }
         }
     }
@@ -164,13 +167,16 @@ final class EndStateCheck extends SafetyCheck {
             return; // another law says that it must not get worse
         }
         if (stream.leader() == null) {
-            reportEndState(stream.id() + " does not accept writes");
+            report(SafetyRule.END, stream.id(), stream.id() + " does not accept writes");
             return;
         }
         ExpectedEndState.StreamGoal goal = expected.streams().get(stream.id());
         if (goal != null && (stream.replicas() != goal.replicas() || !Tag.same(stream.tags(), goal.tags()))) {
-            reportEndState(stream.id() + " should have " + goal.replicas() + " replicas with the tags " + goal.tags()
-                    + ", but has " + stream.replicas() + " with " + stream.tags());
+            report(
+                    SafetyRule.END,
+                    stream.id(),
+                    stream.id() + " should have " + goal.replicas() + " replicas with the tags " + goal.tags()
+                            + ", but has " + stream.replicas() + " with " + stream.tags());
         }
         boolean hasPeerThatMayStayDown = stream.copies().keySet().stream()
                 .anyMatch(s -> !reachable.contains(s) && expected.servers().get(s) == ServerGoal.STAYS);
@@ -195,10 +201,13 @@ final class EndStateCheck extends SafetyCheck {
                             || !c.getValue().equals(stream.copies().get(stream.leader())))
                     .map(Map.Entry::getKey)
                     .toList();
-            reportEndState(stream.id() + " does not get " + Messages.count(stream.replicas(), "current replica")
-                    + (lacking.isEmpty()
-                            ? ", but " + stream.copies().size()
-                            : ": " + Messages.all(lacking) + " would not run, or lack messages"));
+            report(
+                    SafetyRule.END,
+                    stream.id(),
+                    stream.id() + " does not get " + Messages.count(stream.replicas(), "current replica")
+                            + (lacking.isEmpty()
+                                    ? ", but " + stream.copies().size()
+                                    : ": " + Messages.all(lacking) + " would not run, or lack messages"));
         }
     }
 

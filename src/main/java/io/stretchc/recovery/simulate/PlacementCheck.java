@@ -41,7 +41,7 @@ final class PlacementCheck extends SafetyCheck {
             return;
         }
         if (!isTopologyChange && !uniqueTagOf(before).equals(uniqueTagOf(after))) {
-            reportOnce(SafetyRule.TAGS, server, server + " would have another unique tag than it had");
+            reportOnce(SafetyRule.TAGS, server.text(), server + " would have another unique tag than it had");
         }
         for (StreamGroup stream :
                 (isTopologyChange ? judged : before()).streams().values()) {

@@ -59,6 +59,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                 && !trace.reportsLossOf(stream)) {
             report(
                     SafetyRule.EVICTION,
+                    stream.id(),
                     action.phrase() + " gives up copies that are out of reach, but the loss report does not say so");
         }
     }
@@ -115,6 +116,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         if (safeReplicas < Math.max(1, needed)) {
             report(
                     SafetyRule.EVICTION,
+                    stream.id(),
                     "the removal of " + server + " gives up a copy of " + stream.id() + ", of which " + safeReplicas
                             + " others are available, but the loss report does not say so");
         }
@@ -147,6 +149,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         if (reachable.contains(server) && !replica.isEmpty() && hasEmptyPeers) {
             report(
                     SafetyRule.HOLDER,
+                    stream.id(),
                     action.phrase() + " removes a copy of " + stream.id() + " while blank members of it exist");
         }
     }

@@ -36,6 +36,7 @@ final class ResumabilityCheck extends SafetyCheck {
                 } else if (repeatedStep >= step) {
                     report(
                             SafetyRule.SAME_END,
+                            action().stream(),
                             "after an interruption behind "
                                     + action().phrase() + ", " + action.phrase() + " fails: "
                                     + outcome.reason());
@@ -49,6 +50,7 @@ final class ResumabilityCheck extends SafetyCheck {
                     && !withCanonicalPlacement(withoutLeaders(world)).equals(withCanonicalPlacement(end))) {
                 report(
                         SafetyRule.SAME_END,
+                        action().stream(),
                         "after an interruption behind " + action().phrase() + " the plan ends in another state");
                 return;
             }

@@ -1,47 +1,65 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Laws that a plan must hold while it is carried out, and what breaks them. */
+/** Searches one simulation for violations of a group of related safety rules. An instance is used once. */
 abstract class SafetyCheck {
     final SimulationTrace trace;
     final List<Violation> violations = new ArrayList<>();
-    /** The step that is looked at. */
+
+    /** The index of the step that is being checked; violations are reported at this step. */
     int step;
 
-    private final Set<String> reportedSubjects = new HashSet<>();
+    private record Subject(SafetyRule rule, String name) {}
+
+    private final Set<Subject> reportedSubjects = new HashSet<>();
 
     SafetyCheck(SimulationTrace trace) {
         this.trace = trace;
     }
 
-    /** Looks for what breaks these laws. */
+    /** Adds every violation to {@link #violations}. */
     abstract void check();
 
+    /** Returns the action of the current step. */
     Action action() {
         return trace.actions().get(step);
     }
 
+    /** Returns the world before the current step. */
     World before() {
         return trace.before(step);
     }
 
+    /** Returns the world after the current step. */
     World after() {
         return trace.before(step + 1);
     }
 
     void report(SafetyRule rule, String sentence) {
-        violations.add(new Violation(step, rule, sentence));
+        report(rule, null, sentence);
     }
 
-    /** Names only the first step that breaks a law for something. */
-    void reportOnce(SafetyRule rule, Object subject, String sentence) {
-        if (reportedSubjects.add(rule + " " + subject)) {
+    void report(SafetyRule rule, @Nullable StreamId stream, String sentence) {
+        violations.add(new Violation(step, rule, stream, sentence));
+    }
+
+    /** Reports a violation that lasts for several steps only at the first of them. */
+    void reportOnce(SafetyRule rule, String subject, String sentence) {
+        if (reportedSubjects.add(new Subject(rule, subject))) {
             report(rule, sentence);
+        }
+    }
+
+    void reportOnce(SafetyRule rule, StreamId stream, String sentence) {
+        if (reportedSubjects.add(new Subject(rule, stream.toString()))) {
+            report(rule, stream, sentence);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.cluster.status.Expectation;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -10,6 +11,7 @@ import io.stretchc.recovery.simulate.ExpectedEndState.FullyReplicated;
 import io.stretchc.recovery.simulate.ExpectedEndState.ServerGoal;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Collection;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
@@ -178,10 +180,15 @@ public final class ScenarioTarget implements Scenario.Visitor<ExpectedEndState> 
         return node != null && node.role().votesOnly();
     }
 
+    /** A scope of several servers can name peers that the topology does not declare, and that therefore have no site. */
     private void expectUnreachableRemoved(SiteName site) {
-        start.of(site).stream()
-                .filter(s -> !start.here().contains(s))
-                .forEach(s -> servers.computeIfPresent(s, (k, v) -> ServerGoal.GONE));
+        var lost = new TreeSet<>(start.of(site));
+        List<String> namedInScope = FailureScope.parts(site);
+        servers.keySet().stream()
+                .filter(peer -> namedInScope.contains(peer.text()))
+                .forEach(lost::add);
+        lost.removeAll(start.here());
+        lost.forEach(server -> servers.replace(server, ServerGoal.GONE));
     }
 
     private void expectRunning(Collection<ServerName> returning) {

@@ -37,7 +37,7 @@ record SimulationTrace(
             if (outcome.fine()) {
                 worlds.add(outcome.world());
             } else {
-                failure = new Violation(step, SafetyRule.WORKS, outcome.reason());
+                failure = new Violation(step, SafetyRule.WORKS, actions.get(step).stream(), outcome.reason());
             }
         }
         return new SimulationTrace(expected, steps, actions, entries, worlds, failure);

@@ -35,8 +35,7 @@ public final class Simulator {
         for (StreamBatch batch : StreamBatch.partition(start.withRemovalsRemembered(expectedPeers), plan, losses)) {
             SimulationTrace trace = SimulationTrace.simulate(batch.start(), batch.steps(), batch.losses(), expected);
             for (Violation violation : findViolations(trace)) {
-                violations.add(
-                        new Violation(step(violation.step(), batch, plan), violation.law(), violation.sentence()));
+                violations.add(violation.atStep(step(violation.step(), batch, plan)));
             }
             LeaderOrderCheck.check(trace, batch, plan).ifPresent(violations::add);
         }

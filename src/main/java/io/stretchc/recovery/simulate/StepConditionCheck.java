@@ -55,7 +55,8 @@ final class StepConditionCheck extends SafetyCheck {
     /** Names the conditions that do not become true after this world, however long one waits, and what that prevents. */
     private void reportUnmet(SafetyRule rule, Step step, List<Condition> conditions, World after, String consequence) {
         String prefix = step.action().phrase() + " " + consequence + ", because this never becomes true: ";
-        unmet(step, conditions, after.afterElection().settled()).forEach(c -> report(rule, prefix + c.sentence()));
+        unmet(step, conditions, after.afterElection().settled())
+                .forEach(unmet -> report(rule, unmet.stream(), prefix + unmet.sentence()));
     }
 
     private void checkEffectIsObservable(Step step, World before, World after) {

@@ -1,16 +1,26 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.recovery.steps.StreamId;
+import org.jspecify.annotations.Nullable;
+
 /**
- * A law that a plan breaks, and how.
+ * A safety rule that a plan violates, with a counterexample.
  *
- * @param step the index of the step in the plan, from 0; the number of steps for a violation at the end
- * @param sentence the counterexample
+ * @param step the index of the step in the plan, from 0; the number of steps for a violation in the end state
+ * @param stream the stream that the violation concerns; null if it concerns the meta group, a server or the whole plan
+ * @param sentence the counterexample, for display
  */
-public record Violation(int step, SafetyRule law, String sentence) {
-    /**
-     * Returns whether the state of the cluster leaves no way, so that no plan could hold the law: the plan cannot be
-     * carried out to its end, or the law is broken before the plan has changed anything. Otherwise the planner is wrong.
-     */
+public record Violation(int step, SafetyRule law, @Nullable StreamId stream, String sentence) {
+    /** Creates a violation that concerns no single stream. */
+    public Violation(int step, SafetyRule law, String sentence) {
+        this(step, law, null, sentence);
+    }
+
+    Violation atStep(int index) {
+        return new Violation(index, law, stream, sentence);
+    }
+
+    // REMOVE: use PlanVerifier.verify, which throws UnsafePlanException for a bug of the planner
     public boolean byState() {
         return switch (law) {
             case WORKS, BEFORE, AFTER, RESTART, END -> true;

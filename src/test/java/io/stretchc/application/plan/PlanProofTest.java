@@ -5,18 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Engines;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.SimulatedCluster;
+import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
+import io.stretchc.recovery.simulate.World;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,6 +27,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A plan that breaks a law never leaves the program. */
+/** A plan that violates a safety rule never leaves the program, and is never replaced by another plan. */
 class PlanProofTest {
     private static final Scenario RECOVER = new Scenario.Recover(new SiteName("us"));
 
@@ -55,14 +59,14 @@ class PlanProofTest {
     }
 
     @Test
-    void aPlanThatHoldsIsPrinted() {
+    void aSafePlanIsPrinted() {
         assertThat(make(Simulator::prove)).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("steps:");
     }
 
     @Test
-    void aPlanThatBreaksALawIsNotPrintedAndTheLawIsNamedWithItsStep() {
-        PlanProof.Prover planted = (start, plan) -> new Proof(
+    void anUnsafePlanIsNotPrintedAndItsRuleIsNamedWithTheStep() {
+        PlanVerifier.Prover planted = (start, plan) -> new Proof(
                 List.of(new Violation(3, SafetyRule.SPLIT, "two parts of it could each elect")),
                 plan.steps().size());
 
@@ -74,28 +78,69 @@ class PlanProofTest {
     }
 
     @Test
-    void aPlanThatCouldNotBeCarriedOutIsRefusedWithTheReason() {
+    void aViolationThatTheStateOfTheClusterExplainsIsARefusal() {
         output = work.resolve("plan.yaml").toString();
-        PlanProof.Prover planted = (start, plan) -> new Proof(
-                List.of(new Violation(plan.steps().size(), SafetyRule.END, "nobody leads")),
+        PlanVerifier.Prover planted = (start, plan) -> new Proof(
+                List.of(new Violation(0, SafetyRule.HOLDER, "empty peers can elect")),
                 plan.steps().size());
 
         assertThat(make(planted)).isEqualTo(ExitCode.REFUSED);
+
         assertThat(work.resolve("plan.yaml")).doesNotExist();
-        assertThat(err.toString()).contains("refused: In the present state", "the end: nobody leads");
+        assertThat(err.toString()).contains("empty peers can elect");
     }
 
-    private ExitCode make(PlanProof.Prover prover) {
-        var console = new Console(
+    @Test
+    void aPlanThatMissesItsEndStateWithoutACauseIsABug() {
+        output = work.resolve("plan.yaml").toString();
+
+        assertThat(make(PlanProofTest::missEndState)).isEqualTo(ExitCode.BUG);
+
+        assertThat(work.resolve("plan.yaml")).doesNotExist();
+        assertThat(err.toString()).contains("END, the end: nobody leads");
+    }
+
+    @Test
+    void anUnsafePlanEndsTheSearchForARecommendationAsABug() {
+        var simulated = new ArrayList<Plan>();
+        PlanVerifier.Prover planted = (start, plan) -> {
+            simulated.add(plan);
+            return missEndState(start, plan);
+        };
+        var change = new ConfigChangePlanner(console(), null, List.of(), /* restarts= */ false);
+
+        ExitCode code = planMaking(planted).due(change, RecommendationPresenter.Answers.NONE, null, null);
+
+        assertThat(code).isEqualTo(ExitCode.BUG);
+        assertThat(simulated).hasSize(1);
+        assertThat(out.toString()).isEmpty();
+        assertThat(err.toString()).contains("END, the end");
+    }
+
+    private static Proof missEndState(World start, Plan plan) {
+        int steps = plan.steps().size();
+        return new Proof(List.of(new Violation(steps, SafetyRule.END, "nobody leads")), steps);
+    }
+
+    private ExitCode make(PlanVerifier.Prover prover) {
+        return planMaking(prover).make(PlanMaking.of(RECOVER));
+    }
+
+    private PlanMaking planMaking(PlanVerifier.Prover prover) {
+        var request =
+                new PlanRequest(file, snapshot, output, /* detailed= */ false, /* applied= */ false, Connection.NONE);
+        return new PlanMaking(console(), request, prover);
+    }
+
+    private Console console() {
+        return new Console(
                 new PrintWriter(out, true),
                 new PrintWriter(err, true),
                 new ByteArrayInputStream(new byte[0]),
                 new TreeMap<>(),
                 Terminal.NONE,
                 Terminal.NONE,
-                Engines.lazy(),
+                LocalClusters.NONE,
                 new SimulatedCluster(LostSite.world("2.10.27")));
-        return new PlanMaking(console, new PlanRequest(file, snapshot, output, false, false, Connection.NONE), prover)
-                .make(PlanMaking.of(RECOVER));
     }
 }

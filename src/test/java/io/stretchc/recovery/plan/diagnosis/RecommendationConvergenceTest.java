@@ -24,6 +24,7 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Meta;
 import io.stretchc.recovery.simulate.Node;
+import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.simulate.Worlds;
@@ -132,7 +133,7 @@ class RecommendationConvergenceTest {
     /** Whatever a snapshot shows, there is a plan, a question, or a reason with a way out. */
     @Test
     void everyRefusalOfAnOddSnapshotHasARemedy() {
-        for (long seed = 1; seed <= 300; seed++) {
+        for (long seed = 1; seed <= 1500; seed++) {
             ClusterSnapshot odd = OddSnapshotsTest.odd(seed);
             if (Contradiction.in(odd).isEmpty()
                     && recommend(LostSite.RICH, odd) instanceof PlanResult.Refused refused) {
@@ -330,13 +331,8 @@ class RecommendationConvergenceTest {
                 .find();
     }
 
+    /** An unsafe plan throws, and so fails the test. */
     private static PlanResult proved(PlanInput input, Scenario scenario) {
-        PlanResult result = Planner.plan(input, scenario);
-        return result instanceof PlanResult.Planned planned
-                        && !Simulator.prove(World.of(input.snapshot(), input.topology()), planned.plan())
-                                .holds()
-                ? new PlanResult.Refused(
-                        List.of(new Refusal(Refusal.Reason.TECHNIQUE, "broken " + scenario.words(), "x")))
-                : result;
+        return new PlanVerifier().verify(input, Planner.plan(input, scenario));
     }
 }

@@ -1,0 +1,78 @@
+package io.stretchc.recovery.simulate;
+
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Simulates a plan before an operator sees it, and decides what a failed proof means. If an unmet
+ * {@link StatePrecondition} explains every violation, the plan is refused with that cause and its remedy. Any other
+ * violation is a bug.
+ */
+public final class PlanVerifier {
+    /** Proves a plan. Tests replace {@link Simulator#prove} to plant violations. */
+    @FunctionalInterface
+    public interface Prover {
+        Proof prove(World start, Plan plan);
+    }
+
+    private final Prover prover;
+
+    /** A recommended plan is verified when it is selected and again before it is written; it is simulated once. */
+    private @Nullable Plan lastSafePlan;
+
+    public PlanVerifier() {
+        this(Simulator::prove);
+    }
+
+    public PlanVerifier(Prover prover) {
+        this.prover = prover;
+    }
+
+    /**
+     * Verifies the plan in a result, if it has one.
+     *
+     * @param input the input that the result was created from
+     * @return the unchanged result, or a refusal if the state of the cluster keeps the plan from completing
+     * @throws UnsafePlanException if the plan violates a safety rule for any other reason
+     */
+    public PlanResult verify(PlanInput input, PlanResult result) {
+        if (!(result instanceof PlanResult.Planned planned) || planned.plan().equals(lastSafePlan)) {
+            return result;
+        }
+        Plan plan = planned.plan();
+        SiteName site = plan.scenario().site();
+        World start = World.of(input.snapshot(), input.about(site).joined(site).topology());
+        Proof proof = prover.prove(start, plan);
+        if (proof.holds()) {
+            lastSafePlan = plan;
+            return result;
+        }
+        List<Violation> unexplained = proof.violations().stream()
+                .filter(violation -> findCause(start, plan, violation).isEmpty())
+                .toList();
+        if (!unexplained.isEmpty()) {
+            throw new UnsafePlanException(plan, unexplained);
+        }
+        return new PlanResult.Refused(
+                List.of(refusalOf(start, plan, proof.violations().get(0))));
+    }
+
+    private static Optional<StatePrecondition> findCause(World start, Plan plan, Violation violation) {
+        return StatePrecondition.findCause(start, plan.scenario(), violation);
+    }
+
+    private static Refusal refusalOf(World start, Plan plan, Violation violation) {
+        StatePrecondition cause = findCause(start, plan, violation).orElseThrow();
+        String problem = "The plan to " + Messages.of(plan.scenario().title())
+                + " could not be carried out to its end: " + Messages.sentence(violation.sentence()) + ". "
+                + cause.problem();
+        return new Refusal(Refusal.Reason.UNPROVED, problem, cause.remedy());
+    }
+}
