@@ -7,6 +7,7 @@ import io.stretchc.nats.Logins;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,28 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
         accountContexts.forEach(
                 (account, context) -> arguments.append(" --account-context " + ShownWord.of(account + "=" + context)));
         return arguments + (tlsFirst ? " --tlsfirst" : "");
+    }
+
+    /** Returns whether an option says as whom to connect. */
+    public boolean hasIdentity() {
+        return Stream.of(ConnectionOption.CONTEXT, ConnectionOption.USER, ConnectionOption.CREDS, ConnectionOption.NKEY)
+                .anyMatch(options::containsKey);
+    }
+
+    /** Formats the options, each after a space, for a shell command that runs the nats CLI. It contains no password. */
+    public String toNatsCliArguments() {
+        var arguments = new StringBuilder();
+        new TreeMap<>(options).forEach((option, value) -> arguments.append(toNatsCliArgument(option, value)));
+        return arguments + (tlsFirst ? " --tlsfirst" : "");
+    }
+
+    private static String toNatsCliArgument(ConnectionOption option, String value) {
+        return switch (option) {
+            case TLS_NAME, LAB -> ""; // the nats CLI has no such options
+            case PASSWORD_ENV -> " --password \"$" + ShownWord.of(value) + "\"";
+            case PASSWORD_FILE -> " --password \"$(cat " + ShownWord.of(value) + ")\"";
+            default -> " " + option.flag() + " " + withoutSecret(option, value);
+        };
     }
 
     private static String withoutSecret(ConnectionOption option, String value) {

@@ -171,4 +171,24 @@ final class ConnectionTest {
 
         assertThat(new Connection(options, false, Map.of()).typed()).isEqualTo(" --server h1,nats://h2 --tls-name n1");
     }
+
+    @Test
+    void natsCliArgumentsReadThePasswordFromItsSourceAndOmitOptionsOfStretchc() {
+        var fromVariable = new Connection(
+                Map.of(
+                        ConnectionOption.USER,
+                        "ops",
+                        ConnectionOption.PASSWORD_ENV,
+                        "PW",
+                        ConnectionOption.TLS_NAME,
+                        "n1"),
+                /* tlsFirst= */ true,
+                Map.of("APP", "app"));
+        var fromFile = new Connection(Map.of(ConnectionOption.PASSWORD_FILE, "a b"), /* tlsFirst= */ false, Map.of());
+
+        assertThat(fromVariable.hasIdentity()).isTrue();
+        assertThat(fromVariable.toNatsCliArguments()).isEqualTo(" --user ops --password \"$PW\" --tlsfirst");
+        assertThat(fromFile.hasIdentity()).isFalse();
+        assertThat(fromFile.toNatsCliArguments()).isEqualTo(" --password \"$(cat 'a b')\"");
+    }
 }
