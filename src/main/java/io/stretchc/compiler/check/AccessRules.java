@@ -23,26 +23,26 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks accounts, users, and who gets in without credentials. */
+/** Checks accounts, users, and which clients can connect without credentials. */
 final class AccessRules implements Rule {
-    /** Settings that a configuration has before the password of a user, in the blocks around it. */
-    private static final Set<String> SETTINGS =
+    /** Settings that precede a user's password in the enclosing blocks, and so would shadow an environment variable. */
+    private static final Set<String> ENCLOSING_SETTINGS =
             Set.of("system_account", "no_auth_user", "jetstream", "default_permissions", "user");
 
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
-        topology.clusters().forEach(c -> access(c, topology.doubts(), found));
-        callout(topology, found);
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        topology.clusters().forEach(c -> checkAccounts(c, topology.doubts(), diagnostics));
+        checkAuthCallout(topology, diagnostics);
     }
 
-    private static void access(ClusterModel cluster, Doubts doubts, Diagnostics found) {
+    private static void checkAccounts(ClusterModel cluster, Doubts doubts, Diagnostics diagnostics) {
         Access access = cluster.access();
-        Path accounts = cluster.base().child("accounts");
+        Path accounts = cluster.settingsPath().child("accounts");
         if (access.operator() != null) {
-            var operator = new Link(cluster.base().child("operator"), "the operator");
-            accounts.each(access.accounts(), (account, at) -> {
+            var operator = new Link(cluster.settingsPath().child("operator"), "the operator");
+            accounts.each(access.accounts(), (account, path) -> {
                 if (!account.equals(account.onlyLogins())) {
-                    found.add(Code.AC103, at, operator, """
+                    diagnostics.add(Code.AC103, path, operator, """
                             The account `%s` has settings in the topology. With an operator, these settings must come
                             from the resolver.
 
@@ -51,65 +51,72 @@ final class AccessRules implements Rule {
             });
             return;
         }
-        var system = new ArrayList<Link>();
-        var before = new ArrayList<AccountSpec>();
-        accounts.each(access.accounts(), (account, at) -> {
-            if (account.system() && !system.isEmpty()) {
-                found.add(Code.AC102, at.child("system"), system.get(0), """
+        var systemAccounts = new ArrayList<Link>();
+        var earlierAccounts = new ArrayList<AccountSpec>();
+        accounts.each(access.accounts(), (account, path) -> {
+            if (account.system() && !systemAccounts.isEmpty()) {
+                diagnostics.add(Code.AC102, path.child("system"), systemAccounts.get(0), """
                         The account `%s` is the second system account, but a cluster has one.
 
                         Remove `system: true` from one of them.""", account.name());
             } else if (account.system()) {
-                system.add(new Link(at.child("system"), "the first one"));
+                systemAccounts.add(new Link(path.child("system"), "the first one"));
             }
-            at.child("users").each(account.users(), (user, userAt) -> {
-                if (!doubts.within(userAt)) {
+            path.child("users").each(account.users(), (user, userPath) -> {
+                if (!doubts.hasErrorWithin(userPath)) {
                     if (!account.global() || !user.token()) {
-                        identity(user, byCertificate(cluster.tls()), userAt, found);
+                        checkCredentials(user, cluster.tls(), userPath, diagnostics);
                     }
-                    variable(user, before, userAt, found);
+                    checkPasswordVariable(user, earlierAccounts, userPath, diagnostics);
                 }
             });
-            before.add(account);
-            at.child("exports")
-                    .each(account.exports(), (e, eAt) -> either(e.stream(), e.service(), "export", eAt, found));
-            at.child("imports")
-                    .each(account.imports(), (m, mAt) -> either(m.stream(), m.service(), "import", mAt, found));
+            earlierAccounts.add(account);
+            path.child("exports")
+                    .each(
+                            account.exports(),
+                            (entry, entryPath) -> checkStreamOrService(
+                                    entry.stream(), entry.service(), "export", entryPath, diagnostics));
+            path.child("imports")
+                    .each(
+                            account.imports(),
+                            (entry, entryPath) -> checkStreamOrService(
+                                    entry.stream(), entry.service(), "import", entryPath, diagnostics));
             if (account.global()) {
-                global(account, at, found);
-                token(account, access, at, found);
+                checkGlobalAccount(account, path, diagnostics);
+                checkToken(account, access, path, diagnostics);
             }
         });
-        withoutCredentials(access, cluster.base().child("no_auth_user"), found);
-        boolean watched = before.stream().anyMatch(a -> a.system() && !a.users().isEmpty());
-        if (!watched && !doubts.aboutEntries(accounts)) {
-            found.add(Code.AC101, accounts, """
+        checkNoAuthUser(access, cluster.settingsPath().child("no_auth_user"), diagnostics);
+        boolean hasSystemUser =
+                earlierAccounts.stream().anyMatch(a -> a.system() && !a.users().isEmpty());
+        if (!hasSystemUser && !doubts.affectsEntries(accounts)) {
+            diagnostics.add(Code.AC101, accounts, """
                     No system account has a user, so nobody can watch or recover the cluster.
 
                     Add an account with `system: true` and a user.""");
         }
     }
 
-    /** Checks the global account, for which nats-server has users, permissions and mappings only (2.9 to 2.15). */
-    private static void global(AccountSpec account, Path at, Diagnostics found) {
-        var given = new TreeMap<>(Map.of(
+    /** The global account supports only users, permissions and mappings (2.9 to 2.15). */
+    private static void checkGlobalAccount(AccountSpec account, Path path, Diagnostics diagnostics) {
+        var declared = new TreeMap<>(Map.of(
                 "system", account.system(),
                 "jetstream", !account.jetstream().equals(AccountSpec.JetStreamLimits.NONE),
                 "exports", !account.exports().isEmpty(),
                 "imports", !account.imports().isEmpty()));
-        given.values().removeIf(is -> !is);
-        given.keySet().forEach(name -> found.add(Code.AC109, at.child(name), """
+        declared.values().removeIf(isDeclared -> !isDeclared);
+        declared.keySet().forEach(name -> diagnostics.add(Code.AC109, path.child(name), """
                 nats-server has no setting `%s` for the global account `$G`.
 
                 Remove it, or give the clients an account of their own.""", name));
     }
 
-    /** Checks a token, beside which nats-server takes no user (2.9 to 2.15). */
-    private static void token(AccountSpec account, Access access, Path at, Diagnostics found) {
+    /** nats-server does not accept a token together with any other user (2.9 to 2.15). */
+    private static void checkToken(AccountSpec account, Access access, Path path, Diagnostics diagnostics) {
         long users = access.accounts().stream().mapToLong(a -> a.users().size()).sum();
-        at.child("users").each(account.users(), (user, userAt) -> {
+        path.child("users").each(account.users(), (user, userPath) -> {
             if (user.token() && users > 1) {
-                found.add(Code.AC109, userAt.child("password"), """
+                diagnostics.add(Code.AC109, userPath.child("password"), """
                         The cluster has a token, a password without a user name, and other users; nats-server takes only
                         one of the two.
 
@@ -119,54 +126,53 @@ final class AccessRules implements Rule {
     }
 
     /**
-     * Checks the user that clients without credentials become. nats-server checks such a client as if it had sent what
-     * the configuration holds for the user, and a password hash is not the password that it was made from (2.9 to
-     * 2.15).
+     * Checks the user that clients without credentials are mapped to. nats-server authenticates such a client as if it
+     * had sent the configured password, which fails if that is a bcrypt hash (2.9 to 2.15).
      */
-    private static void withoutCredentials(Access access, Path at, Diagnostics found) {
+    private static void checkNoAuthUser(Access access, Path path, Diagnostics diagnostics) {
         UserSpec user = access.userWithoutCredentials();
         if (user != null && user.password() instanceof Password.Bcrypt) {
-            found.add(Code.AC107, at, """
+            diagnostics.add(Code.AC107, path, """
                     Clients without credentials become the user `%s`, whose password is a hash; nats-server compares the
                     hash with itself and refuses every such client.
 
                     Name a user with an nkey (nats-server 2.10.8 or later), or give this user a password by `env` or
                     `file`.""", user.user());
         } else if (user != null) {
-            found.add(Code.AC106, at, """
+            diagnostics.add(Code.AC106, path, """
                     Anybody who reaches a client port becomes the user `%s`.
 
                     Give clients their own credentials and remove `no_auth_user`.""", access.noAuthUser());
         }
     }
 
-    /** Returns whether a client's certificate names its user; users then need no password (2.9 to 2.15). */
-    private static boolean byCertificate(Tls tls) {
+    /** Returns whether client certificates identify users, who then need no password (2.9 to 2.15). */
+    private static boolean mapsCertificatesToUsers(Tls tls) {
         TlsBlock client = tls.of("client");
         return client != null && client.verifyAndMap();
     }
 
-    private static void identity(UserSpec user, boolean byCertificate, Path at, Diagnostics found) {
-        boolean byName = user.user() != null;
-        boolean byKey = user.nkey() != null;
-        if (byName == byKey) {
-            found.add(Code.AC104, at, """
+    private static void checkCredentials(UserSpec user, Tls tls, Path path, Diagnostics diagnostics) {
+        boolean hasName = user.user() != null;
+        boolean hasNkey = user.nkey() != null;
+        if (hasName == hasNkey) {
+            diagnostics.add(Code.AC104, path, """
                     The user has %s a name %s an nkey.
 
-                    Give `user` with `password`, or `nkey`.""", byName ? "both" : "neither", byName ? "and" : "nor");
-        } else if (byName && user.password() == null && !byCertificate) {
-            found.add(Code.AC106, at.child("user"), """
+                    Give `user` with `password`, or `nkey`.""", hasName ? "both" : "neither", hasName ? "and" : "nor");
+        } else if (hasName && user.password() == null && !mapsCertificatesToUsers(tls)) {
+            diagnostics.add(Code.AC106, path.child("user"), """
                     The user `%s` has no password, so anybody who gives this name is let in.
 
                     Add `password` with `env`, `file` or `bcrypt`.""", user.user());
-        } else if (byKey && user.password() != null) {
-            found.add(Code.AC104, at.child("password"), """
+        } else if (hasNkey && user.password() != null) {
+            diagnostics.add(Code.AC104, path.child("password"), """
                     The user has both an nkey and a password.
 
                     Remove `password` or `nkey`.""");
         }
-        if (user.nkey() != null && PublicNkey.misspelt(user.nkey())) {
-            found.add(Code.AC104, at.child("nkey"), """
+        if (user.nkey() != null && PublicNkey.hasWrongChecksum(user.nkey())) {
+            diagnostics.add(Code.AC104, path.child("nkey"), """
                     The nkey `%s` is misspelt: its checksum does not match.
 
                     Copy the public key again from the output of `nsc` or `nk`.""", user.nkey());
@@ -174,73 +180,83 @@ final class AccessRules implements Rule {
     }
 
     /**
-     * Checks the variable of a password. nats-server takes the value of a setting with this name if it has read one before, in the
-     * blocks around the password, and only otherwise that of the environment (2.9 to 2.15).
+     * Checks that a password variable is not shadowed. nats-server first resolves a variable against the settings that
+     * it has already read in the enclosing blocks, and only then against the environment (2.9 to 2.15).
      */
-    private static void variable(UserSpec user, List<AccountSpec> before, Path at, Diagnostics found) {
-        if (!(user.password() instanceof Password.Environment e)) {
+    private static void checkPasswordVariable(
+            UserSpec user, List<AccountSpec> earlierAccounts, Path path, Diagnostics diagnostics) {
+        if (!(user.password() instanceof Password.Environment password)) {
             return;
         }
-        boolean account = before.stream().anyMatch(a -> a.name().text().equals(e.variable()));
-        if (account || SETTINGS.contains(e.variable())) {
-            String other = e.variable().toUpperCase(Locale.ROOT) + "_PASSWORD";
-            Path name = at.child("password").child("env");
-            found.add(Code.AC108, name, """
+        boolean shadowedByAccount =
+                earlierAccounts.stream().anyMatch(a -> a.name().text().equals(password.variable()));
+        if (shadowedByAccount || ENCLOSING_SETTINGS.contains(password.variable())) {
+            String suggestion = password.variable().toUpperCase(Locale.ROOT) + "_PASSWORD";
+            Path variablePath = path.child("password").child("env");
+            diagnostics.add(
+                    Code.AC108,
+                    variablePath,
+                    """
                     nats-server takes the password from the %s `%s`, not from the environment variable of the same name.
 
-                    Rename the variable, for example to `%s`.""", account ? "account" : "setting", e.variable(), other);
+                    Rename the variable, for example to `%s`.""",
+                    shadowedByAccount ? "account" : "setting",
+                    password.variable(),
+                    suggestion);
         }
     }
 
-    private static void either(
-            @Nullable String stream, @Nullable String service, String what, Path at, Diagnostics found) {
-        boolean both = stream != null;
-        if (both == (service != null)) {
-            found.add(Code.AC104, at, """
+    private static void checkStreamOrService(
+            @Nullable String stream, @Nullable String service, String kind, Path path, Diagnostics diagnostics) {
+        boolean hasStream = stream != null;
+        if (hasStream == (service != null)) {
+            diagnostics.add(Code.AC104, path, """
                     The %s names %s a stream %s a service.
 
                     Give exactly one of `stream` and `service`.
-                    """, what, both ? "both" : "neither", both ? "and" : "nor");
+                    """, kind, hasStream ? "both" : "neither", hasStream ? "and" : "nor");
         }
     }
 
     /**
-     * Checks that recoveries can log in beside an authorization callout. nats-server asks it about every user that {@code
-     * auth_users} does not name, also if the accounts have this user (seen on 2.10.27 and 2.15.3), unless {@code
-     * allowed_accounts} leaves out the account (2.11 and later).
+     * Checks that stretchc can authenticate while the auth callout service is down. nats-server consults the callout
+     * for every user that {@code auth_users} does not list, even one that an account declares (seen on 2.10.27 and
+     * 2.15.3), unless {@code allowed_accounts} excludes the account (2.11 and later).
      */
-    private static void callout(ResolvedTopology topology, Diagnostics found) {
+    private static void checkAuthCallout(ResolvedTopology topology, Diagnostics diagnostics) {
         List<AccountSpec> accounts = topology.source().access().accounts();
-        Stream<Setting.Block> places = Stream.concat(
+        Stream<Setting.Block> authorizationBlocks = Stream.concat(
                 topology.backbone().servers().stream().map(s -> s.extra().block("authorization")),
                 accounts.stream().filter(AccountSpec::global).map(AccountSpec::extra));
-        Setting.Block callout = places.map(p -> p.block("auth_callout"))
+        Setting.Block callout = authorizationBlocks
+                .map(p -> p.block("auth_callout"))
                 .filter(c -> !c.entries().isEmpty())
                 .findFirst()
                 .orElse(Setting.Block.EMPTY);
-        if (!(callout.get("auth_users") instanceof Setting.Many exempt)) {
+        if (!(callout.get("auth_users") instanceof Setting.Many authUsers)) {
             return;
         }
-        Path.ROOT.child("accounts").each(accounts, (account, at) -> {
-            boolean asked = account.global()
+        Path.ROOT.child("accounts").each(accounts, (account, path) -> {
+            boolean usesCallout = account.global()
                     || !(callout.get("allowed_accounts") instanceof Setting.Many allowed)
                     || allowed.items().contains(new Setting.Text(account.name().text()));
-            List<UserSpec> logins =
+            List<UserSpec> contextUsers =
                     account.users().stream().filter(u -> u.context() != null).toList();
-            List<UserSpec> users = logins.isEmpty() && account.system() ? account.users() : logins;
-            if (asked && !users.isEmpty() && users.stream().noneMatch(u -> names(exempt, u))) {
-                String login = users.get(0).id();
-                found.add(Code.AC111, at.child("users"), """
+            List<UserSpec> users = contextUsers.isEmpty() && account.system() ? account.users() : contextUsers;
+            if (usesCallout && !users.isEmpty() && users.stream().noneMatch(u -> isListedIn(authUsers, u))) {
+                String userId = users.get(0).id();
+                diagnostics.add(Code.AC111, path.child("users"), """
                         nats-server asks the authorization callout about every login of stretchc to the account `%s`.
                         The callout service is a client of this cluster. If the cluster fails, the service may not
                         answer, and stretchc cannot log in.
 
-                        Add `%s` to `auth_users` of `auth_callout`.""", account.name(), login);
+                        Add `%s` to `auth_users` of `auth_callout`.""", account.name(), userId);
             }
         });
     }
 
-    private static boolean names(Setting.Many users, UserSpec user) {
+    /** A variable in the list might name the user, so it counts as a match. */
+    private static boolean isListedIn(Setting.Many users, UserSpec user) {
         return users.items().stream()
                 .anyMatch(u -> u instanceof Setting.Variable || u.equals(new Setting.Text(user.id())));
     }

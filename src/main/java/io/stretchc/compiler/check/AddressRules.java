@@ -10,62 +10,67 @@ import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.GatewaySpec;
 import java.util.regex.Pattern;
 
-/** Checks that hosts and listen addresses are names or addresses. */
+/** Checks that hosts and listen addresses are valid host names or IP addresses. */
 final class AddressRules implements Rule {
-    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?");
+    private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?");
     private static final Pattern IPV6 =
             Pattern.compile("(?!.*:::)(?:[0-9A-Fa-f]{0,4}:){2,7}[0-9A-Fa-f]{0,4}(%[A-Za-z0-9_.-]{1,32})?");
-    private static final Pattern WITH_PORT = Pattern.compile("(.+):([0-9]{1,5})");
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(.+):([0-9]{1,5})");
 
-    private static final String NAME =
+    private static final int MAX_PORT = 65_535;
+    private static final String HOST_REMEDY =
             "Write a name such as `nats-1.us.example` or an address such as `10.1.0.5`, without scheme and port.";
-    private static final String LISTEN =
+    private static final String LISTEN_REMEDY =
             "Write `0.0.0.0` for all addresses, or one address of the host, without scheme and port.";
 
-    private static final String GATEWAY = "Write `host:port`, such as `gw.apac.example:7222`.";
+    private static final String GATEWAY_REMEDY = "Write `host:port`, such as `gw.apac.example:7222`.";
 
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
-            for (ServerModel s : (Iterable<ServerModel>) cluster.all()::iterator) {
-                host(s.host(), s.path().child("host"), "host", NAME, found);
-                host(s.listen(), s.path().child("listen"), "listen address", LISTEN, found);
-                if (s.monitoring().listen() != null) {
-                    Path at = s.path().child("monitor_listen");
-                    host(s.monitoring().listen(), at, "address of monitoring", LISTEN, found);
+            for (ServerModel server : cluster.all().toList()) {
+                checkHost(server.host(), server.path().child("host"), "host", HOST_REMEDY, diagnostics);
+                checkHost(server.listen(), server.path().child("listen"), "listen address", LISTEN_REMEDY, diagnostics);
+                if (server.monitoring().listen() != null) {
+                    Path path = server.path().child("monitor_listen");
+                    checkHost(server.monitoring().listen(), path, "address of monitoring", LISTEN_REMEDY, diagnostics);
                 }
             }
         }
         GatewaySpec gateway = topology.source().gateway();
         if (gateway != null) {
-            Path.ROOT.child("gateway").child("clusters").each(gateway.clusters(), (cluster, clusterAt) -> {
-                Path at = clusterAt.child("hosts");
-                at.each(cluster.hosts(), (host, hostAt) -> hostAndPort(host, hostAt, found));
+            Path.ROOT.child("gateway").child("clusters").each(gateway.clusters(), (cluster, clusterPath) -> {
+                Path path = clusterPath.child("hosts");
+                path.each(cluster.hosts(), (host, hostPath) -> checkHostAndPort(host, hostPath, diagnostics));
             });
         }
     }
 
-    private static void host(String host, Path at, String what, String fix, Diagnostics found) {
-        boolean fine = host.contains(":")
+    private static void checkHost(String host, Path path, String label, String remedy, Diagnostics diagnostics) {
+        boolean valid = host.contains(":")
                 ? IPV6.matcher(host).matches()
-                : HOST.matcher(host).matches();
-        if (!fine) {
-            found.add(Code.NW104, at, """
+                : HOST_NAME.matcher(host).matches();
+        if (!valid) {
+            diagnostics.add(Code.NW104, path, """
                     The %s `%s` is neither a host name nor an address.
 
-                    %s""", what, host, fix);
+                    %s""", label, host, remedy);
         }
     }
 
-    private static void hostAndPort(String text, Path at, Diagnostics found) {
-        var m = WITH_PORT.matcher(text);
-        if (!m.matches() || Integer.parseInt(m.group(2)) > 65535 || Integer.parseInt(m.group(2)) == 0) {
-            found.add(Code.NW104, at, """
+    private static void checkHostAndPort(String address, Path path, Diagnostics diagnostics) {
+        var matcher = HOST_AND_PORT.matcher(address);
+        if (!matcher.matches() || !isValidPort(Integer.parseInt(matcher.group(2)))) {
+            diagnostics.add(Code.NW104, path, """
                     The address `%s` is not `host:port`.
 
-                    %s""", text, GATEWAY);
+                    %s""", address, GATEWAY_REMEDY);
         } else {
-            host(HostPort.host(text), at, "host", GATEWAY, found);
+            checkHost(HostPort.host(address), path, "host", GATEWAY_REMEDY, diagnostics);
         }
+    }
+
+    private static boolean isValidPort(int port) {
+        return port > 0 && port <= MAX_PORT;
     }
 }

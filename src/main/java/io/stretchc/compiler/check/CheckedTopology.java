@@ -19,13 +19,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topology on its whole way from text: read as YAML, checked against the schema, completed with defaults, and checked
+ * The result of loading a topology: parsed as YAML, validated against the schema, completed with defaults, and checked
  * against all rules.
  *
- * @param topology null when the text cannot be read as YAML
- * @param document null without a topology
- * @param diagnostics the findings of all stages, in the order of the text
- * @param accepted findings that the topology accepts with a reason
+ * @param topology null if the text is not valid YAML
+ * @param document the parsed source with positions; null if the text is not valid YAML
+ * @param diagnostics the findings of all stages, in source order
+ * @param accepted the findings that the topology lists under {@code accept}
  */
 public record CheckedTopology(
         @Nullable ResolvedTopology topology,
@@ -33,11 +33,12 @@ public record CheckedTopology(
         List<Diagnostic> diagnostics,
         List<Diagnostic> accepted) {
     /**
-     * Checks a topology.
+     * Parses, resolves and checks a topology.
      *
-     * @param schema gives the schema; called only after the text was read, since another thread may still read the schema
-     * @param file name for the findings
-     * @param version to assume instead of the declared one; null for the declared one
+     * @param schema supplies the schema; it is called only after parsing, so another thread can load the schema
+     *     meanwhile
+     * @param file the file name to show in findings
+     * @param version overrides the declared nats-server version; null to use the declared one
      */
     public static CheckedTopology of(
             Supplier<TopologySchema> schema, String file, String text, @Nullable ServerVersion version) {
@@ -46,22 +47,23 @@ public record CheckedTopology(
         if (document == null) {
             return unread(parsed.diagnostics());
         }
-        Topology written = TopologyReader.read(document.root(), version);
-        SchemaCheck.Verdict form = new SchemaCheck(schema.get()).check(document);
-        ResolvedTopology topology = Resolver.resolve(written, form.broken());
-        RuleSet.Verdict meaning = RuleSet.check(document, topology);
-        var all = new ArrayList<>(parsed.diagnostics());
-        all.addAll(form.diagnostics());
-        all.addAll(meaning.diagnostics());
-        return new CheckedTopology(topology, document, List.copyOf(new TreeSet<>(all)), meaning.accepted());
+        Topology declared = TopologyReader.read(document.root(), version);
+        SchemaCheck.Verdict schemaFindings = new SchemaCheck(schema.get()).check(document);
+        ResolvedTopology topology = Resolver.resolve(declared, schemaFindings.broken());
+        RuleSet.Result ruleFindings = RuleSet.check(document, topology);
+        var diagnostics = new ArrayList<>(parsed.diagnostics());
+        diagnostics.addAll(schemaFindings.diagnostics());
+        diagnostics.addAll(ruleFindings.diagnostics());
+        return new CheckedTopology(
+                topology, document, List.copyOf(new TreeSet<>(diagnostics)), ruleFindings.accepted());
     }
 
-    /** What is known of a text that could not be read at all. */
-    public static CheckedTopology unread(List<Diagnostic> why) {
-        return new CheckedTopology(null, null, why, List.of());
+    /** Returns the result for a file that could not be read or parsed. */
+    public static CheckedTopology unread(List<Diagnostic> diagnostics) {
+        return new CheckedTopology(null, null, diagnostics, List.of());
     }
 
-    /** The hash of the content, see {@link SourceDocument#hash}; empty without a topology. */
+    /** Returns the {@linkplain SourceDocument#hash hash of the content}, or an empty string if parsing failed. */
     public String hash() {
         return document == null ? "" : document.hash();
     }

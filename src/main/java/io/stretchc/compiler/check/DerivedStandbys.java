@@ -18,14 +18,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The arbiters and stand-ins that a failover needs and the topology does not declare. They follow from the topology and the
- * version alone, so {@code arbiter}, {@code plan}, {@code apply} and {@code status} all arrive at the same servers.
+ * The arbiters and stand-ins that a failover needs and the topology does not declare. They depend only on the topology
+ * and the version, so {@code arbiter}, {@code plan}, {@code apply} and {@code status} all derive the same servers.
  */
 public final class DerivedStandbys {
     private final ClusterModel cluster;
     private final Map<SiteName, List<ServerModel>> byLostSite = new LinkedHashMap<>();
 
-    /** Derives them for the loss of each site. Servers that were derived for this topology before are ignored. */
+    /**
+     * Derives the standbys for the loss of each site. Standbys that were derived for this topology before are ignored.
+     */
     public DerivedStandbys(ResolvedTopology topology, ServerVersion version) {
         ClusterModel backbone = topology.backbone();
         cluster = backbone.withReserves(
@@ -33,13 +35,14 @@ public final class DerivedStandbys {
         List<Site> sites = topology.source().sites();
         for (Site lost : sites) {
             var reserves = RecoveryReserves.against(cluster, lost.name(), version);
-            if (reserves.stopped() && !reserves.enough()) {
-                survivor(sites, lost).ifPresent(site -> byLostSite.put(lost.name(), missing(reserves, site)));
+            if (reserves.stopped() && !reserves.isSufficient()) {
+                findSurvivingSite(sites, lost)
+                        .ifPresent(site -> byLostSite.put(lost.name(), deriveMissing(reserves, site)));
             }
         }
     }
 
-    /** All of them. */
+    /** Returns the derived standbys of all sites. */
     public List<ServerModel> all() {
         var all = new ArrayList<ServerModel>();
         byLostSite.values().forEach(all::addAll);
@@ -47,14 +50,15 @@ public final class DerivedStandbys {
     }
 
     /**
-     * Those for the loss of one whole site; none for any other set of servers, which may include their host.
+     * Returns the standbys for the loss of one complete site. For any other set of servers there are none, because the
+     * set may include their host.
      *
-     * @param lost the name of the site, or the names of all its servers as {@link FailureScope} joins them
+     * @param lost a stored {@link FailureScope}: the name of the site, or the names of all its servers
      */
     public List<ServerModel> forLossOf(SiteName lost) {
-        Set<String> parts = Set.copyOf(FailureScope.parts(lost));
+        Set<String> members = Set.copyOf(FailureScope.parts(lost));
         return byLostSite.entrySet().stream()
-                .filter(e -> e.getKey().equals(lost) || parts.equals(serverNames(e.getKey())))
+                .filter(e -> e.getKey().equals(lost) || members.equals(serverNames(e.getKey())))
                 .flatMap(e -> e.getValue().stream())
                 .toList();
     }
@@ -64,16 +68,15 @@ public final class DerivedStandbys {
                 cluster.in(site).stream().map(server -> server.name().text()).toList());
     }
 
-    /** The first other site that has a voter. */
-    private Optional<Site> survivor(List<Site> sites, Site lost) {
+    private Optional<Site> findSurvivingSite(List<Site> sites, Site lost) {
         return sites.stream()
                 .filter(site -> !site.equals(lost))
                 .filter(site -> cluster.in(site.name()).stream().anyMatch(ServerModel::votes))
                 .findFirst();
     }
 
-    private List<ServerModel> missing(RecoveryReserves reserves, Site survivor) {
-        var factory = new ReserveFactory(cluster, survivor).avoiding(ServerModel.names(all()));
+    private List<ServerModel> deriveMissing(RecoveryReserves reserves, Site survivor) {
+        var factory = new ReserveFactory(cluster, survivor).avoidingNames(ServerModel.names(all()));
         Technique technique = Technique.bestOn(reserves.version());
         return switch (technique) {
             case ARBITER, NEW_SERVERS -> factory.newArbiters(reserves.further(technique) - reserves.arbiters());

@@ -10,41 +10,41 @@ import io.stretchc.release.ServerFact;
 
 /**
  * Checks {@code sync_interval}. nats-server acknowledges a message before it is flushed to disk, which by default
- * happens every two minutes (2.10 to 2.15; every minute in 2.9). Replication makes up for that, unless every replica
- * loses power at once.
+ * happens every two minutes (2.10 to 2.15; every minute in 2.9). Replication covers that window, unless all replicas
+ * lose power at once.
  */
 final class DurabilityRules implements Rule {
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
-        topology.clusters().forEach(c -> check(c, c.base(), found));
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        topology.clusters().forEach(c -> checkSyncInterval(c, c.settingsPath(), diagnostics));
     }
 
-    private static void check(ClusterModel cluster, Path base, Diagnostics found) {
-        boolean backbone = base.equals(Path.ROOT);
+    private static void checkSyncInterval(ClusterModel cluster, Path base, Diagnostics diagnostics) {
+        boolean isBackbone = base.equals(Path.ROOT);
         int voters = cluster.voters().size();
-        long open = cluster.voters().stream()
+        long withDefault = cluster.voters().stream()
                 .filter(s -> s.syncInterval() == null && !s.doubtful())
                 .count();
-        if (open == 0) {
+        if (withDefault == 0) {
             return;
         }
-        String all = open == 1 ? "the only server" : "all " + open + " servers";
-        String servers = (open == voters ? all : open + " of " + voters + " servers")
-                + (backbone ? "" : " of the leaf cluster " + Messages.of(cluster.name()));
+        String allServers = withDefault == 1 ? "the only server" : "all " + withDefault + " servers";
+        String servers = (withDefault == voters ? allServers : withDefault + " of " + voters + " servers")
+                + (isBackbone ? "" : " of the leaf cluster " + Messages.of(cluster.name()));
         var version = cluster.version();
         boolean settable = version == null || ServerFact.SYNC_INTERVAL.isTrueFor(version);
         String interval = settable ? "2 minutes" : "1 minute";
-        Path at = !backbone || found.document().has("defaults")
+        Path path = !isBackbone || diagnostics.document().has("defaults")
                 ? base.child("defaults").child("sync_interval")
                 : Path.ROOT.child("sites");
-        String who = backbone ? "a site" : "it";
-        String way = settable
+        String failureDomain = isBackbone ? "a site" : "it";
+        String remedy = settable
                 ? "Set `sync_interval: always`, or a short interval, in `defaults`"
                 : "Upgrade to nats-server 2.10 or later, since " + version + " cannot change the interval";
-        found.add(Code.DU101, at, """
+        diagnostics.add(Code.DU101, path, """
                 `sync_interval` has its default of %s on %s: if %s loses power, up to %s of acknowledged messages may be
                 missing from all replicas.
 
-                %s; or accept DU101 and give the reason.""", interval, servers, who, interval, way);
+                %s; or accept DU101 and give the reason.""", interval, servers, failureDomain, interval, remedy);
     }
 }

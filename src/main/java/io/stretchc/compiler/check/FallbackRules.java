@@ -21,89 +21,97 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Checks that the fallbacks of placements can replace a lost server, and do not form a circle. A circle is reported once, however
- * many placements it has.
+ * Checks that the fallbacks of each placement can replace a lost server, and that they form no cycle. A cycle is
+ * reported once, however many placements it includes.
  */
 final class FallbackRules implements Rule {
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
-        spares(topology, found);
-        Topology t = topology.source();
-        var done = new HashSet<PlacementName>();
-        for (Placement p : t.placements()) {
-            if (done.add(p.name())) {
-                follow(p, t, new ArrayList<>(), done, found);
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        checkSpareServers(topology, diagnostics);
+        Topology source = topology.source();
+        var visited = new HashSet<PlacementName>();
+        for (Placement placement : source.placements()) {
+            if (visited.add(placement.name())) {
+                findCycles(placement, source, new ArrayList<>(), visited, diagnostics);
             }
         }
     }
 
-    /** Follows all fallbacks of a placement, depth first; {@code way} leads to it. */
-    private static void follow(
-            Placement from, Topology t, List<PlacementName> way, Set<PlacementName> done, Diagnostics found) {
-        way.add(from.name());
+    /** Follows the fallbacks of a placement depth first; {@code trail} holds the placements that led to it. */
+    private static void findCycles(
+            Placement from,
+            Topology source,
+            List<PlacementName> trail,
+            Set<PlacementName> visited,
+            Diagnostics diagnostics) {
+        trail.add(from.name());
         for (PlacementName name : from.fallbacks()) {
-            Placement next = t.placement(name).orElse(null);
-            if (next != null && done.add(name)) {
-                follow(next, t, way, done, found);
-            } else if (way.contains(name)) {
-                var circle = new ArrayList<>(way.subList(way.indexOf(name), way.size()));
-                circle.add(name);
-                Path at = Path.ROOT.child("placements").at(t.placements().indexOf(next));
-                found.add(Code.PL109, at.child("fallbacks"), """
+            Placement next = source.placement(name).orElse(null);
+            if (next != null && visited.add(name)) {
+                findCycles(next, source, trail, visited, diagnostics);
+            } else if (trail.contains(name)) {
+                var cycle = new ArrayList<>(trail.subList(trail.indexOf(name), trail.size()));
+                cycle.add(name);
+                Path path = Path.ROOT.child("placements").at(source.placements().indexOf(next));
+                diagnostics.add(Code.PL109, path.child("fallbacks"), """
                         The fallbacks of `%s` lead back to it: %s.
 
-                        Remove one of these fallbacks.""", name, circle);
+                        Remove one of these fallbacks.""", name, cycle);
             }
         }
-        way.remove(way.size() - 1);
+        trail.remove(trail.size() - 1);
     }
 
     /**
-     * Checks that fallbacks are other places that can replace a lost server: a spare server of a fallback is lent the tags
-     * of a silent server's placement, or the whole stream moves to the fallback. Neither may use a unique tag twice or
-     * leave the stream in fewer sites than before.
+     * Checks that fallbacks can replace a lost server, in one of two ways: a spare server of the fallback gets the tags
+     * of the placement temporarily, or the stream moves to the fallback with all replicas. Neither may use a unique tag
+     * twice or leave the stream in fewer sites than before.
      */
-    private static void spares(ResolvedTopology topology, Diagnostics found) {
-        Topology t = topology.source();
-        Path.ROOT.child("placements").each(t.placements(), (p, pAt) -> {
-            Path at = pAt.child("fallbacks");
-            at.each(p.fallbacks(), (name, nameAt) -> {
-                Optional<Placement> same =
-                        t.placement(name).filter(f -> !name.equals(p.name()) && Tag.same(f.tags(), p.tags()));
-                if (same.isPresent()) {
-                    found.add(Code.PL114, nameAt, """
+    private static void checkSpareServers(ResolvedTopology topology, Diagnostics diagnostics) {
+        Topology source = topology.source();
+        Path.ROOT.child("placements").each(source.placements(), (placement, placementPath) -> {
+            Path path = placementPath.child("fallbacks");
+            path.each(placement.fallbacks(), (name, namePath) -> {
+                Optional<Placement> withSameTags = source.placement(name)
+                        .filter(f -> !name.equals(placement.name()) && Tag.same(f.tags(), placement.tags()));
+                if (withSameTags.isPresent()) {
+                    diagnostics.add(Code.PL114, namePath, """
                             The fallback `%s` of `%s` asks for the same tags, %s, so it has the same servers.
 
-                            Remove it, or name a placement with other tags.""", name, p.name(), p.tags());
+                            Remove it, or name a placement with other tags.""", name, placement.name(), placement.tags());
                 }
             });
-            int replicas = t.streams().stream()
-                    .filter(s -> p.name().equals(s.placement()))
+            int replicas = source.streams().stream()
+                    .filter(s -> placement.name().equals(s.placement()))
                     .mapToInt(StreamSpec::replicas)
                     .max()
                     .orElse(0);
-            if (replicas > 1 && !p.fallbacks().isEmpty()) {
-                new Of(topology, p, replicas, Candidates.of(topology.backbone(), p)).check(at, found);
+            if (replicas > 1 && !placement.fallbacks().isEmpty()) {
+                new FallbackCheck(topology, placement, replicas, PlacementCandidates.of(topology.backbone(), placement))
+                        .check(path, diagnostics);
             }
         });
     }
 
-    /** One placement, checked for its largest stream. */
-    private record Of(ResolvedTopology topology, Placement placement, int replicas, Candidates own) {
-        void check(Path at, Diagnostics found) {
-            boolean unclear = own.hasDoubts() || !own.unique() || own.distinctUnique() < replicas;
+    /** Checks the fallbacks of one placement for its stream with the most replicas. */
+    private record FallbackCheck(
+            ResolvedTopology topology, Placement placement, int replicas, PlacementCandidates candidates) {
+        void check(Path path, Diagnostics diagnostics) {
+            boolean unclear = candidates.hasDoubtfulServer()
+                    || !candidates.uniqueTagEnforced()
+                    || candidates.maxReplicas() < replicas;
             if (unclear || topology.backbone().voters().stream().anyMatch(ServerModel::doubtful)) {
-                return; // other rules report this
+                return; // Other rules report the cause.
             }
-            at.each(placement.fallbacks(), (name, nameAt) -> {
-                topology.source().placement(name).ifPresent(f -> helps(f, nameAt, found));
+            path.each(placement.fallbacks(), (name, namePath) -> {
+                topology.source().placement(name).ifPresent(f -> checkFallbackIsUseful(f, namePath, diagnostics));
             });
-            List<ServerName> lost = own.matching().stream()
-                    .filter(s -> !madeGood(s))
+            List<ServerName> lost = candidates.matching().stream()
+                    .filter(s -> !canReplace(s))
                     .map(ServerModel::name)
                     .toList();
             if (!lost.isEmpty()) {
-                found.add(Code.PL115, at, """
+                diagnostics.add(Code.PL115, path, """
                         If %s [is|(any of them) is] lost, no fallback of `%s` gives its streams with %s replicas another
                         server without using fewer sites: they stay with %s.
 
@@ -112,16 +120,16 @@ final class FallbackRules implements Rule {
             }
         }
 
-        /** Reports a fallback that can take neither the whole stream nor the replica of one lost server. */
-        private void helps(Placement fallback, Path at, Diagnostics found) {
-            Candidates there = Candidates.of(topology.backbone(), fallback);
-            int count = there.distinctUnique();
+        /** Reports a fallback that can take neither all replicas of a stream nor the replica of one lost server. */
+        private void checkFallbackIsUseful(Placement fallback, Path path, Diagnostics diagnostics) {
+            PlacementCandidates fallbackServers = PlacementCandidates.of(topology.backbone(), fallback);
+            int count = fallbackServers.maxReplicas();
             List<String> tags = placement.tags();
-            boolean spare = there.matching().stream().anyMatch(this::lendable);
+            boolean spare = fallbackServers.matching().stream().anyMatch(this::canTakeTemporaryTags);
             if (count < replicas && !spare && !Tag.same(fallback.tags(), tags)) {
                 int index = topology.source().placements().indexOf(fallback);
                 var link = new Link(Path.ROOT.child("placements").at(index), "the fallback");
-                found.add(Code.PL113, at, link, """
+                diagnostics.add(Code.PL113, path, link, """
                         The fallback `%s` of `%s` has %s [server|servers] with distinct unique tags where %s are needed
                         for all replicas, and none of its servers can be lent %s.
 
@@ -130,29 +138,39 @@ final class FallbackRules implements Rule {
             }
         }
 
-        private boolean lendable(ServerModel server) {
-            List<String> lacking = placement.tags().stream()
-                    .filter(t -> !Tag.matches(server.tags(), List.of(t)))
+        private boolean canTakeTemporaryTags(ServerModel server) {
+            List<String> missingTags = placement.tags().stream()
+                    .filter(source -> !Tag.matches(server.tags(), List.of(source)))
                     .toList();
-            return !lacking.isEmpty()
-                    && lacking.stream().allMatch(t -> Tag.lendable(t, own.prefix()))
-                    && !Candidates.uniqueValues(server, own.prefix()).isEmpty();
+            return !missingTags.isEmpty()
+                    && missingTags.stream().allMatch(source -> Tag.lendable(source, candidates.uniquePrefix()))
+                    && !PlacementCandidates.uniqueValues(server, candidates.uniquePrefix())
+                            .isEmpty();
         }
 
-        /** Returns whether the streams get all replicas without this server, or one instead of it, in as many sites. */
-        private boolean madeGood(ServerModel lost) {
-            List<ServerModel> left = without(own.matching(), lost);
-            int more = Candidates.distinct(left, own.prefix()) + 1;
-            boolean good = holds(left, replicas);
-            for (PlacementName name : placement.fallbacks()) {
-                Placement fallback = topology.source().placement(name).orElse(null);
-                List<ServerModel> there = fallback == null
-                        ? List.of()
-                        : without(Candidates.of(topology.backbone(), fallback).matching(), lost);
-                good |= holds(there, replicas)
-                        || there.stream().anyMatch(s -> lendable(s) && holds(with(left, s), more));
+        /** Returns whether the streams regain their replicas after the loss of this server, in as many sites as before. */
+        private boolean canReplace(ServerModel lost) {
+            List<ServerModel> survivors = without(candidates.matching(), lost);
+            if (canPlace(survivors, replicas)) {
+                return true;
             }
-            return good;
+            int withOneSpare = PlacementCandidates.countDistinctUniqueValues(survivors, candidates.uniquePrefix()) + 1;
+            for (PlacementName name : placement.fallbacks()) {
+                List<ServerModel> fallbackServers = topology.source()
+                        .placement(name)
+                        .map(fallback -> without(
+                                PlacementCandidates.of(topology.backbone(), fallback)
+                                        .matching(),
+                                lost))
+                        .orElse(List.of());
+                boolean hasSpare = fallbackServers.stream()
+                        .anyMatch(
+                                spare -> canTakeTemporaryTags(spare) && canPlace(with(survivors, spare), withOneSpare));
+                if (hasSpare || canPlace(fallbackServers, replicas)) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         private static List<ServerModel> without(List<ServerModel> servers, ServerModel lost) {
@@ -163,17 +181,20 @@ final class FallbackRules implements Rule {
             return Stream.concat(servers.stream(), Stream.of(spare)).toList();
         }
 
-        private boolean holds(List<ServerModel> servers, int copies) {
-            return Candidates.distinct(servers, own.prefix()) >= copies && fewest(servers) >= fewest(own.matching());
+        private boolean canPlace(List<ServerModel> servers, int replicaCount) {
+            return PlacementCandidates.countDistinctUniqueValues(servers, candidates.uniquePrefix()) >= replicaCount
+                    && fewestSites(servers) >= fewestSites(candidates.matching());
         }
 
         /**
-         * The smallest number of sites that a stream can end up in: its replicas may be placed on servers of the
-         * largest sites.
+         * Returns the fewest sites that a stream can span, since the meta leader may choose servers of the largest
+         * sites.
          */
-        private int fewest(List<ServerModel> servers) {
+        private int fewestSites(List<ServerModel> servers) {
             return SiteName.fewest(
-                    List.of(), servers.stream().map(s -> "" + s.site()).toList(), replicas);
+                    List.of(),
+                    servers.stream().map(s -> String.valueOf(s.site())).toList(),
+                    replicas);
         }
     }
 }

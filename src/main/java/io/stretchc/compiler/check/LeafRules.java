@@ -9,9 +9,11 @@ import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.release.ServerFact;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks who can connect to a leaf port, and whether the leaf clusters can. Up to 2.11 nats-server accepts a leaf node
@@ -19,86 +21,89 @@ import java.util.List;
  */
 final class LeafRules implements Rule {
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
-        Topology t = topology.source();
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        Topology source = topology.source();
         ClusterModel backbone = topology.backbone();
-        boolean listens = backbone.servers().stream().anyMatch(s -> s.ports().leaf() != null);
-        boolean refuses = refuses(t.access(), backbone.version());
-        boolean byOperator = t.access().operator() != null;
-        if (listens
-                && t.gateway() != null
-                && !byOperator
-                && t.access().accounts().stream().noneMatch(AccountSpec::system)
-                && !topology.doubts().aboutEntries(Path.ROOT.child("accounts"))) {
-            found.add(Code.AC110, Path.ROOT.child("accounts"), """
+        boolean hasLeafPort =
+                backbone.servers().stream().anyMatch(s -> s.ports().leaf() != null);
+        boolean requiresCredentials = requiresLeafCredentials(source.access(), backbone.version());
+        boolean operatorMode = source.access().operator() != null;
+        if (hasLeafPort
+                && source.gateway() != null
+                && !operatorMode
+                && source.access().accounts().stream().noneMatch(AccountSpec::system)
+                && !topology.doubts().affectsEntries(Path.ROOT.child("accounts"))) {
+            diagnostics.add(Code.AC110, Path.ROOT.child("accounts"), """
                     The servers have a leaf port and a gateway, but there is no system account: none of them starts.
 
                     Add an account with `system: true` and a user.""");
         }
-        if (listens && t.leafAccount() != null && !refuses && !byOperator) {
-            found.add(Code.AC106, Path.ROOT.child("leaf_listener").child("account"), """
+        if (hasLeafPort && source.leafAccount() != null && !requiresCredentials && !operatorMode) {
+            diagnostics.add(Code.AC106, Path.ROOT.child("leaf_listener").child("account"), """
                     Anybody who reaches a leaf port joins the account `%s`.
 
                     Give the remotes of the leaf clusters an `nkey_file` and remove `leaf_listener.account`.
-                    """, t.leafAccount());
+                    """, source.leafAccount());
         }
-        domain(topology, found);
+        checkDomain(topology, diagnostics);
         for (ClusterModel leaf : topology.leafClusters()) {
-            leaf.path().child("remotes").each(leaf.remotes(), (remote, at) -> {
-                if (byOperator && remote.credsFile() == null) {
-                    found.add(Code.NW106, at, """
+            leaf.path().child("remotes").each(leaf.remotes(), (remote, path) -> {
+                if (operatorMode && remote.credsFile() == null) {
+                    diagnostics.add(Code.NW106, path, """
                             The backbone takes its accounts from an operator and refuses the leaf cluster `%s`, whose
                             remote has no credentials file.
 
                             Give the remote a `creds_file` with a user of an account of the operator.""", leaf.name());
-                } else if (!byOperator && remote.nkeyFile() == null && refuses) {
-                    found.add(Code.NW106, at, """
+                } else if (!operatorMode && remote.nkeyFile() == null && requiresCredentials) {
+                    diagnostics.add(Code.NW106, path, """
                             nats-server %s refuses leaf nodes that do not log in as a user of the backbone, and the leaf
                             cluster `%s` has no nkey.
 
                             Give the remote an `nkey_file`, and add a user with that nkey to an account of the backbone.
                             """, backbone.version(), leaf.name());
-                } else if (t.leafAccount() == null) {
-                    globalAccount(leaf, remote, t.access(), at, found);
+                } else if (source.leafAccount() == null) {
+                    checkRemoteAccount(leaf, remote, source.access(), path, diagnostics);
                 }
-                tls(leaf, remote, t.tls().of("leaf") != null, at, found);
+                checkTlsOnBothEnds(leaf, remote, source.tls(), path, diagnostics);
             });
         }
     }
 
     /**
-     * Checks for a domain. No leaf connection lets {@code $JS.API} through, whether the leaf cluster has JetStream or
-     * not; JetStream across a leaf connection is reached as {@code $JS.<domain>.API} (measured on 2.9.10, 2.12.15 and
+     * Checks that the backbone has a JetStream domain. A leaf connection never forwards {@code $JS.API}, whether or not
+     * the leaf cluster has JetStream; clients must use {@code $JS.<domain>.API} (measured on 2.9.10, 2.12.15 and
      * 2.15.1).
      */
-    private static void domain(ResolvedTopology topology, Diagnostics found) {
+    private static void checkDomain(ResolvedTopology topology, Diagnostics diagnostics) {
         ClusterModel backbone = topology.backbone();
-        List<String> cut =
+        List<String> leafNames =
                 topology.leafClusters().stream().map(ClusterModel::name).toList();
-        if (backbone.domain() == null && !backbone.voters().isEmpty() && !cut.isEmpty()) {
-            String clusters = cut.size() == 1 ? "cluster " : "clusters ";
-            found.add(Code.NW107, Path.ROOT.child("cluster"), """
+        if (backbone.domain() == null && !backbone.voters().isEmpty() && !leafNames.isEmpty()) {
+            String clusters = leafNames.size() == 1 ? "cluster " : "clusters ";
+            diagnostics.add(Code.NW107, Path.ROOT.child("cluster"), """
                     The backbone has no JetStream domain, so clients in the leaf %s%s cannot address its JetStream.
 
-                    Add `cluster.domain`, such as `hub`.""", clusters, cut);
+                    Add `cluster.domain`, such as `hub`.""", clusters, leafNames);
         }
     }
 
-    /** Returns whether a backbone that has accounts refuses leaf nodes without credentials. */
-    private static boolean refuses(Access access, @org.jspecify.annotations.Nullable ServerVersion version) {
-        boolean users = access.accounts().stream().anyMatch(a -> !a.users().isEmpty());
+    private static boolean requiresLeafCredentials(Access access, @Nullable ServerVersion version) {
+        boolean hasUsers = access.accounts().stream().anyMatch(a -> !a.users().isEmpty());
         return version != null
                 && ServerFact.LEAF_NODES_LOG_IN.isTrueFor(version)
-                && users
+                && hasUsers
                 && access.noAuthUser() == null;
     }
 
-    /** Reports a leaf node that does not log in: its account on the backbone is {@code $G} (seen in LEAFZ of 2.10.27). */
-    private static void globalAccount(
-            ClusterModel leaf, ClusterModel.LeafRemote remote, Access backbone, Path at, Diagnostics found) {
-        boolean known = remote.nkeyFile() != null || remote.credsFile() != null || backbone.noAuthUser() != null;
-        if (!known && backbone.operator() == null && !backbone.accounts().isEmpty()) {
-            found.add(Code.NW107, at, """
+    /** Reports a remote without credentials, which the backbone binds to {@code $G} (seen in LEAFZ of 2.10.27). */
+    private static void checkRemoteAccount(
+            ClusterModel leaf, ClusterModel.LeafRemote remote, Access backbone, Path path, Diagnostics diagnostics) {
+        boolean authenticates =
+                remote.nkeyFile() != null || remote.credsFile() != null || backbone.noAuthUser() != null;
+        if (!authenticates
+                && backbone.operator() == null
+                && !backbone.accounts().isEmpty()) {
+            diagnostics.add(Code.NW107, path, """
                     The leaf cluster `%s` does not log in, so the backbone puts it into its global account `$G`, not
                     into `%s`: neither side sees the other's messages.
 
@@ -108,20 +113,21 @@ final class LeafRules implements Rule {
     }
 
     /** Reports a leaf connection with TLS at one end only, which is never established (all versions). */
-    private static void tls(
-            ClusterModel leaf, ClusterModel.LeafRemote remote, boolean backbone, Path at, Diagnostics found) {
-        if (remote.tls() != backbone) {
-            String fix = backbone
+    private static void checkTlsOnBothEnds(
+            ClusterModel leaf, ClusterModel.LeafRemote remote, Tls backboneTls, Path path, Diagnostics diagnostics) {
+        boolean backboneUsesTls = backboneTls.of("leaf") != null;
+        if (remote.tls() != backboneUsesTls) {
+            String remedy = backboneUsesTls
                     ? "Add `tls: true` here, and `tls.leaf` to the leaf cluster."
                     : "Add `tls.leaf` to the topology, or remove `tls: true` here.";
-            var other = new Link(Path.ROOT.child("tls"), "TLS of the backbone");
-            String how = remote.tls()
+            var link = new Link(Path.ROOT.child("tls"), "TLS of the backbone");
+            String mismatch = remote.tls()
                     ? "with TLS, but the backbone listens without"
                     : "without TLS, but the backbone listens with";
-            found.add(Code.NW106, at, other, """
+            diagnostics.add(Code.NW106, path, link, """
                     The leaf cluster `%s` connects %s it.
 
-                    %s""", leaf.name(), how, fix);
+                    %s""", leaf.name(), mismatch, remedy);
         }
     }
 }

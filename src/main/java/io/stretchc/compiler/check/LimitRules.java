@@ -7,44 +7,45 @@ import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.Bytes;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the largest message fits into the buffer of a connection: otherwise nats-server does not start, though {@code
- * nats-server -t} calls the file valid up to 2.12 (2.10.27, 2.12.15, 2.15.3).
+ * Checks that {@code max_payload} does not exceed {@code max_pending}. Otherwise nats-server does not start, although
+ * {@code nats-server -t} accepts the file up to 2.12 (2.10.27, 2.12.15, 2.15.3).
  */
 final class LimitRules implements Rule {
-    /** What nats-server takes if nothing is given. */
-    private static final long PAYLOAD = 1 << 20;
+    private static final long DEFAULT_MAX_PAYLOAD = 1 << 20;
 
-    private static final long PENDING = 64 << 20;
+    private static final long DEFAULT_MAX_PENDING = 64 << 20;
 
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
-            for (ServerModel s : cluster.all()
-                    .filter(s -> !s.doubtful() && payload(s) > pending(s))
-                    .limit(1)
-                    .toList()) {
-                Path at = s.path().child("limits").child("max_payload");
-                found.add(Code.TP115, at, """
+            Optional<ServerModel> invalid = cluster.all()
+                    .filter(s -> !s.doubtful() && maxPayload(s) > maxPending(s))
+                    .findFirst();
+            if (invalid.isPresent()) {
+                ServerModel server = invalid.get();
+                Path path = server.path().child("limits").child("max_payload");
+                diagnostics.add(Code.TP115, path, """
                     The server `%s` does not start: its `max_payload` of %s bytes is above its `max_pending` of %s.
 
                     Set `max_pending` to at least ten times `max_payload`, so that several messages fit.
-                    """, s.name(), payload(s), pending(s));
+                    """, server.name(), maxPayload(server), maxPending(server));
             }
         }
     }
 
-    private static long payload(ServerModel server) {
-        return count(server.limits().maxPayload(), PAYLOAD);
+    private static long maxPayload(ServerModel server) {
+        return bytesOrDefault(server.limits().maxPayload(), DEFAULT_MAX_PAYLOAD);
     }
 
-    private static long pending(ServerModel server) {
-        return count(server.limits().maxPending(), PENDING);
+    private static long maxPending(ServerModel server) {
+        return bytesOrDefault(server.limits().maxPending(), DEFAULT_MAX_PENDING);
     }
 
-    private static long count(@Nullable Bytes given, long usual) {
-        return Bytes.limit(given) == 0 ? usual : Bytes.limit(given);
+    private static long bytesOrDefault(@Nullable Bytes declared, long defaultBytes) {
+        return Bytes.limit(declared) == 0 ? defaultBytes : Bytes.limit(declared);
     }
 }

@@ -18,76 +18,80 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the mappings of an account as nats-server does before it starts. */
-record MappingRules(ServerVersion version, Diagnostics found) {
+/** Checks the subject mappings of accounts as nats-server does at startup. */
+record MappingRules(ServerVersion version, Diagnostics diagnostics) {
     private static final Pattern FUNCTION = Pattern.compile("\\{\\{ *(\\w+) *\\(([^}]*)\\) *}}");
-    private static final Pattern INDEX = Pattern.compile("\\$(\\d{1,9})");
-    private static final int WHOLE = 100;
+    private static final Pattern WILDCARD_REFERENCE = Pattern.compile("\\$(\\d{1,9})");
+    private static final int FULL_WEIGHT = 100;
 
-    static void check(ResolvedTopology topology, Diagnostics found) {
+    static void check(ResolvedTopology topology, Diagnostics diagnostics) {
         ServerVersion version = topology.backbone().version();
         if (version != null) {
-            var rules = new MappingRules(version, found);
+            var rules = new MappingRules(version, diagnostics);
             topology.clusters()
-                    .forEach(c -> c.base()
+                    .forEach(c -> c.settingsPath()
                             .child("accounts")
-                            .each(c.access().accounts(), (a, at) -> rules.all(a.mappings(), at.child("mappings"))));
+                            .each(
+                                    c.access().accounts(),
+                                    (a, path) -> rules.checkMappings(a.mappings(), path.child("mappings"))));
         }
     }
 
-    private void all(List<Mapping> mappings, Path at) {
+    private void checkMappings(List<Mapping> mappings, Path path) {
         var weights = new HashMap<String, Integer>();
         var destinations = new HashSet<List<String>>();
         boolean perCluster = ServerFact.MAPPINGS_PER_CLUSTER.isTrueFor(version);
         for (int i = 0; i < mappings.size(); i++) {
-            Mapping m = mappings.get(i);
-            if (m.subject().isEmpty() || m.to().isEmpty()) {
-                continue; // the schema has said so
+            Mapping mapping = mappings.get(i);
+            if (mapping.subject().isEmpty() || mapping.to().isEmpty()) {
+                continue; // The schema check has reported it.
             }
-            if (!SubjectRules.legal(m.subject()) || m.subject().indexOf('"') >= 0) {
-                found.add(Code.ST102, at.at(i).child("subject"), """
+            if (!SubjectRules.isValidSubject(mapping.subject())
+                    || mapping.subject().indexOf('"') >= 0) {
+                diagnostics.add(Code.ST102, path.at(i).child("subject"), """
                         The subject `%s` cannot be mapped.
 
                         Join tokens with dots, without spaces or quotes; `*` is a whole token and `>` is the last token.
-                        """, m.subject());
+                        """, mapping.subject());
                 continue;
             }
-            String wrong = wrong(m, !perCluster);
-            if (wrong != null) {
-                found.add(Code.ST102, at.at(i).child("to"), """
+            String error = findDestinationError(mapping);
+            if (error != null) {
+                diagnostics.add(Code.ST102, path.at(i).child("to"), """
                         The subject `%s` cannot be mapped to `%s`: %s.
 
                         Write `{{wildcard(1)}}` for the token at the first `*`, and end both with `>` or neither.
-                        """, m.subject(), m.to(), wrong);
+                        """, mapping.subject(), mapping.to(), error);
             }
-            String together = m.subject() + " " + m.site();
-            int sum = weights.merge(together + (perCluster ? " " + m.cluster() : ""), m.weight(), Integer::sum);
-            if (sum > WHOLE && sum - m.weight() <= WHOLE) {
-                found.add(Code.ST102, at.at(i).child("weight"), """
+            String subjectAndSite = mapping.subject() + " " + mapping.site();
+            int sum = weights.merge(
+                    subjectAndSite + (perCluster ? " " + mapping.cluster() : ""), mapping.weight(), Integer::sum);
+            if (sum > FULL_WEIGHT && sum - mapping.weight() <= FULL_WEIGHT) {
+                diagnostics.add(Code.ST102, path.at(i).child("weight"), """
                         The weights of the mappings of `%s` add up to %s.
 
-                        Give each mapping a `weight`, with a sum of 100 or less.""", m.subject(), sum);
-            } else if (!destinations.add(List.of(together, m.to()))) {
-                found.add(Code.ST102, at.at(i).child("to"), """
+                        Give each mapping a `weight`, with a sum of 100 or less.""", mapping.subject(), sum);
+            } else if (!destinations.add(List.of(subjectAndSite, mapping.to()))) {
+                diagnostics.add(Code.ST102, path.at(i).child("to"), """
                         The subject `%s` is mapped to `%s` twice.
 
-                        Keep one of the two.""", m.subject(), m.to());
+                        Keep one of the two.""", mapping.subject(), mapping.to());
             }
         }
     }
 
-    /** The reason why nats-server refuses a destination; null if it takes it. */
-    private @Nullable String wrong(Mapping m, boolean allTokens) {
-        List<String> from = List.of(m.subject().split("\\.", -1));
-        List<String> to = List.of(m.to().split("\\.", -1));
+    /** Returns why nats-server rejects the destination, or null if it is valid. */
+    private @Nullable String findDestinationError(Mapping mapping) {
+        List<String> from = List.of(mapping.subject().split("\\.", -1));
+        List<String> to = List.of(mapping.to().split("\\.", -1));
         long wildcards = from.stream().filter("*"::equals).count();
         if (to.contains("*")) {
             return "no message can have a subject with `*`";
         }
-        if (!SubjectRules.legal(FUNCTION.matcher(m.to()).replaceAll("x"))) {
+        if (!SubjectRules.isValidSubject(FUNCTION.matcher(mapping.to()).replaceAll("x"))) {
             return "this is not a valid subject";
         }
         if (from.contains(">") != to.contains(">")) {
@@ -96,13 +100,13 @@ record MappingRules(ServerVersion version, Diagnostics found) {
         var used = new TreeSet<Long>();
         for (String token : to) {
             Matcher function = FUNCTION.matcher(token);
-            Matcher index = INDEX.matcher(token);
+            Matcher index = WILDCARD_REFERENCE.matcher(token);
             if (function.matches()) {
                 String name = function.group(1).toLowerCase(Locale.ROOT);
                 if (!KnownSettings.has("mapping", name, version)) {
                     return "nats-server " + version + " has no function " + Messages.of(name);
                 }
-                used.addAll(indexes(name, function.group(2)));
+                used.addAll(referencedWildcards(name, function.group(2)));
             } else if (index.matches()) {
                 used.add(Long.valueOf(index.group(1)));
             }
@@ -110,19 +114,24 @@ record MappingRules(ServerVersion version, Diagnostics found) {
         if (!used.isEmpty() && used.last() > wildcards) {
             return "there is no `*` number " + used.last();
         }
-        return allTokens && used.size() < wildcards ? "nats-server " + version + " wants each `*` to be used" : null;
+        // The versions without mappings per cluster also require every wildcard to be used.
+        if (!ServerFact.MAPPINGS_PER_CLUSTER.isTrueFor(version) && used.size() < wildcards) {
+            return "nats-server " + version + " wants each `*` to be used";
+        }
+        return null;
     }
 
-    /** The wildcards that a function refers to. */
-    private static Set<Long> indexes(String name, String arguments) {
-        List<String> all =
-                Arrays.stream(arguments.split(",", -1)).map(String::trim).toList();
-        int from = name.equals("partition") ? 1 : 0;
-        int to = name.equals("random") ? 0 : name.equals("partition") ? all.size() : 1;
-        var indexes = new TreeSet<Long>();
-        IntStream.range(from, to)
-                .mapToObj(all::get)
-                .forEach(a -> indexes.add(a.matches("\\d{1,9}") ? Long.parseLong(a) : Long.MAX_VALUE));
-        return indexes;
+    /** Returns the wildcard numbers in the arguments of a mapping function. An invalid one is out of every range. */
+    private static Set<Long> referencedWildcards(String function, String argumentList) {
+        List<String> arguments =
+                Arrays.stream(argumentList.split(",", -1)).map(String::trim).toList();
+        List<String> references = switch (function) {
+            case "random" -> List.of();
+            case "partition" -> arguments.subList(1, arguments.size());
+            default -> arguments.subList(0, 1);
+        };
+        return references.stream()
+                .map(reference -> reference.matches("\\d{1,9}") ? Long.parseLong(reference) : Long.MAX_VALUE)
+                .collect(Collectors.toSet());
     }
 }

@@ -16,150 +16,159 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Checks names: they must be valid and unique, and have distinct peer ids. */
+/** Checks that names are valid and unique, and that server names hash to distinct peer ids. */
 final class NameRules implements Rule {
-    private static final Pattern SERVER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}");
-    private static final Pattern DOMAIN = Pattern.compile("[A-Za-z0-9_-]{1,255}");
-    private static final Pattern SITE = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]{0,63}");
-    private static final Pattern STREAM = Pattern.compile("[^\\s.*>/\\\\]{1,255}");
-    private static final Pattern ACCOUNT = Pattern.compile("(?![.]{1,2}$)[^\\s*>\"'/\\\\$][^\\s*>\"'/\\\\]{0,254}");
-    private static final Pattern ANY = Pattern.compile("(?s).*");
-    private static final String PLAIN = "Use letters, digits, `_` and `-`.";
-    private static final String DOTTED =
+    private static final Pattern SERVER_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}");
+    private static final Pattern DOMAIN_NAME = Pattern.compile("[A-Za-z0-9_-]{1,255}");
+    private static final Pattern SITE_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]{0,63}");
+    private static final Pattern STREAM_NAME = Pattern.compile("[^\\s.*>/\\\\]{1,255}");
+    private static final Pattern ACCOUNT_NAME =
+            Pattern.compile("(?![.]{1,2}$)[^\\s*>\"'/\\\\$][^\\s*>\"'/\\\\]{0,254}");
+    private static final Pattern ANY_NAME = Pattern.compile("(?s).*");
+    private static final String PLAIN_NAME_REMEDY = "Use letters, digits, `_` and `-`.";
+    private static final String DOTTED_NAME_REMEDY =
             "Use letters, digits, `_`, `-` and `.`, and start with a letter, digit or `_`.";
 
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
-        Topology t = topology.source();
-        var clusters = new Names(found, "cluster", SERVER, DOTTED);
-        var domains = new Names(found, "domain", DOMAIN, PLAIN + " A domain is one token of a subject.");
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        Topology source = topology.source();
+        var clusters = new NameRegistry(diagnostics, "cluster", SERVER_NAME, DOTTED_NAME_REMEDY);
+        var domains = new NameRegistry(
+                diagnostics, "domain", DOMAIN_NAME, PLAIN_NAME_REMEDY + " A domain is one token of a subject.");
         for (ClusterModel cluster : topology.clusters()) {
-            clusters.take(Code.TP110, cluster.name(), cluster.path().child("name"));
-            domains.take(Code.TP110, cluster.domain(), cluster.path().child("domain"));
-            servers(cluster, found);
-            accounts(cluster, found);
+            clusters.register(Code.TP110, cluster.name(), cluster.path().child("name"));
+            domains.register(Code.TP110, cluster.domain(), cluster.path().child("domain"));
+            checkServers(cluster, diagnostics);
+            checkAccounts(cluster, diagnostics);
         }
-        if (t.gateway() != null) {
-            Path.ROOT.child("gateway").child("clusters").each(t.gateway().clusters(), (cluster, at) -> {
-                clusters.take(Code.TP110, cluster.name(), at.child("name"));
+        if (source.gateway() != null) {
+            Path.ROOT.child("gateway").child("clusters").each(source.gateway().clusters(), (cluster, path) -> {
+                clusters.register(Code.TP110, cluster.name(), path.child("name"));
             });
         }
-        var sites = new Names(found, "site", SITE, PLAIN);
-        Path.ROOT.child("sites").each(t.sites(), (site, at) -> {
-            sites.take(Code.TP101, site.name().text(), at.child("name"));
+        var sites = new NameRegistry(diagnostics, "site", SITE_NAME, PLAIN_NAME_REMEDY);
+        Path.ROOT.child("sites").each(source.sites(), (site, path) -> {
+            sites.register(Code.TP101, site.name().text(), path.child("name"));
         });
-        var placements = new Names(found, "placement", ANY, "");
-        Path.ROOT.child("placements").each(t.placements(), (placement, at) -> {
-            placements.take(Code.TP101, placement.name().text(), at.child("name"));
+        var placements = new NameRegistry(diagnostics, "placement", ANY_NAME, "");
+        Path.ROOT.child("placements").each(source.placements(), (placement, path) -> {
+            placements.register(Code.TP101, placement.name().text(), path.child("name"));
         });
-        String token = "Use letters, digits, `_` and `-`; a stream's name is one token of its API subjects.";
-        var streams = new Names(found, "stream", STREAM, token);
-        Path.ROOT.child("streams").each(t.streams(), (stream, at) -> {
+        String streamRemedy = "Use letters, digits, `_` and `-`; a stream's name is one token of its API subjects.";
+        var streams = new NameRegistry(diagnostics, "stream", STREAM_NAME, streamRemedy);
+        Path.ROOT.child("streams").each(source.streams(), (stream, path) -> {
             String name = stream.name().text();
-            streams.valid(name, at.child("name"));
+            streams.checkSyntax(name, path.child("name"));
             String message = Messages.text("""
                     The stream `%s` of account `%s` is declared twice.""", name, stream.account());
-            streams.once(Code.TP101, stream.account() + " " + name, at.child("name"), message);
+            streams.registerUnique(Code.TP101, stream.account() + " " + name, path.child("name"), message);
         });
     }
 
-    private static void servers(ClusterModel cluster, Diagnostics found) {
-        var names = new Names(found, "server", SERVER, DOTTED);
-        Map<String, ServerModel> ids = new HashMap<>();
-        Map<String, ServerModel> folded = new HashMap<>();
-        for (ServerModel s :
+    private static void checkServers(ClusterModel cluster, Diagnostics diagnostics) {
+        var names = new NameRegistry(diagnostics, "server", SERVER_NAME, DOTTED_NAME_REMEDY);
+        Map<String, ServerModel> byPeerId = new HashMap<>();
+        Map<String, ServerModel> byLowerCaseName = new HashMap<>();
+        for (ServerModel server :
                 cluster.all().filter(s -> s.role() != Role.STAND_IN).toList()) {
-            String name = s.name().text();
-            Path at = s.path().child("name");
-            boolean fresh = s.role() != Role.REPLACEMENT
-                    ? names.take(Code.TP101, name, at)
-                    : names.once(Code.TP101, name, at, Messages.text("""
+            String name = server.name().text();
+            Path path = server.path().child("name");
+            boolean isNew = server.role() != Role.REPLACEMENT
+                    ? names.register(Code.TP101, name, path)
+                    : names.registerUnique(Code.TP101, name, path, Messages.text("""
                             The name `%s`, which a replacement of this server would have, belongs to another server.
                             """, name));
-            if (!fresh || name.isEmpty()) {
+            if (!isNew || name.isEmpty()) {
                 continue;
             }
-            String id = s.name().peerId();
-            ServerModel same = ids.putIfAbsent(id, s);
-            if (same != null) {
-                var other = new Link(same.path().child("name"), "the other server");
-                found.add(Code.TP104, at, other, """
+            String peerId = server.name().peerId();
+            ServerModel samePeerId = byPeerId.putIfAbsent(peerId, server);
+            if (samePeerId != null) {
+                var other = new Link(samePeerId.path().child("name"), "the other server");
+                diagnostics.add(Code.TP104, path, other, """
                         The servers `%s` and `%s` have the same peer id `%s`, so the meta group would count them as one
                         member.
 
-                        Rename one of them; any change gives another id.""", same.name(), name, id);
+                        Rename one of them; any change gives another id.""", samePeerId.name(), name, peerId);
             }
-            ServerModel twin = folded.putIfAbsent(name.toLowerCase(Locale.ROOT), s);
-            if (twin != null) {
-                String why = cluster.uniqueTag().generated()
+            ServerModel sameButForCase = byLowerCaseName.putIfAbsent(name.toLowerCase(Locale.ROOT), server);
+            if (sameButForCase != null) {
+                String consequence = cluster.uniqueTag().generated()
                         ? "so their generated unique tags are equal"
                         : "which some file systems and most people overlook";
-                var other = new Link(twin.path().child("name"), "the other server");
-                found.add(Code.TP103, at, other, """
+                var other = new Link(sameButForCase.path().child("name"), "the other server");
+                diagnostics.add(Code.TP103, path, other, """
                         The server names `%s` and `%s` differ only in case, %s.
 
-                        Rename one of them.""", twin.name(), name, why);
+                        Rename one of them.""", sameButForCase.name(), name, consequence);
             }
         }
     }
 
-    private static void accounts(ClusterModel cluster, Diagnostics found) {
-        var names = new Names(found, "account", ACCOUNT, PLAIN);
-        var users = new Names(found, "user", ANY, "");
-        var contexts = new Names(found, "context", ANY, "");
-        cluster.base().child("accounts").each(cluster.access().accounts(), (account, accountAt) -> {
+    private static void checkAccounts(ClusterModel cluster, Diagnostics diagnostics) {
+        var names = new NameRegistry(diagnostics, "account", ACCOUNT_NAME, PLAIN_NAME_REMEDY);
+        var users = new NameRegistry(diagnostics, "user", ANY_NAME, "");
+        var contexts = new NameRegistry(diagnostics, "context", ANY_NAME, "");
+        cluster.settingsPath().child("accounts").each(cluster.access().accounts(), (account, accountPath) -> {
             String name = account.name().text();
-            Path at = accountAt.child("name");
+            Path path = accountPath.child("name");
             if (!(name.equals("$SYS") && account.system()) && !account.global()) {
-                names.valid(name, at);
+                names.checkSyntax(name, path);
             }
             if (name.contains(".")) {
-                found.add(Code.TP103, at, """
+                diagnostics.add(Code.TP103, path, """
                         The account name `%s` contains a dot, but an account name is a single token of system subjects.
 
                         Use `_` or `-` instead.""", name);
             }
-            names.once(Code.TP101, name, at, names.twice(name));
-            accountAt.child("users").each(account.users(), (user, userAt) -> {
-                users.take(Code.TP101, user.user(), userAt.child("user"));
-                users.take(Code.TP101, user.nkey(), userAt.child("nkey"));
+            names.registerUnique(Code.TP101, name, path, names.duplicateMessage(name));
+            accountPath.child("users").each(account.users(), (user, userPath) -> {
+                users.register(Code.TP101, user.user(), userPath.child("user"));
+                users.register(Code.TP101, user.nkey(), userPath.child("nkey"));
                 String context = user.context() == null ? null : user.context().name();
-                contexts.take(Code.TP101, context, userAt.child("context").child("name"));
+                contexts.register(Code.TP101, context, userPath.child("context").child("name"));
             });
         });
     }
 
-    /** Names of one kind, each of which must be valid and stand once. One that is not given is neither checked nor counted. */
-    private record Names(Diagnostics found, String what, Pattern form, String fix, Map<String, Path> first) {
-        Names(Diagnostics found, String what, Pattern form, String fix) {
-            this(found, what, form, fix, new HashMap<>());
+    /** The declared names of one kind, each of which must be valid and unique. An absent name is ignored. */
+    private record NameRegistry(
+            Diagnostics diagnostics, String kind, Pattern syntax, String remedy, Map<String, Path> firstDeclarations) {
+        NameRegistry(Diagnostics diagnostics, String kind, Pattern syntax, String remedy) {
+            this(diagnostics, kind, syntax, remedy, new HashMap<>());
         }
 
-        /** Returns whether the name is new; otherwise reports it, with the place where it was declared first. */
-        boolean take(Code code, @Nullable String name, Path at) {
+        /** Checks the syntax and uniqueness of a name; returns false if it is a duplicate. */
+        boolean register(Code code, @Nullable String name, Path path) {
             if (name == null) {
                 return true;
             }
-            valid(name, at);
-            return once(code, name, at, twice(name));
+            checkSyntax(name, path);
+            return registerUnique(code, name, path, duplicateMessage(name));
         }
 
-        void valid(String name, Path at) {
-            if (!name.isEmpty() && !form.matcher(name).matches()) {
-                found.add(Code.TP102, at, "The %s name `%s` is not valid.\n\n%s", what, name, fix);
+        void checkSyntax(String name, Path path) {
+            if (!name.isEmpty() && !syntax.matcher(name).matches()) {
+                diagnostics.add(Code.TP102, path, "The %s name `%s` is not valid.\n\n%s", kind, name, remedy);
             }
         }
 
-        String twice(String name) {
-            return "The " + what + " " + Messages.of(name) + " is declared twice.";
+        String duplicateMessage(String name) {
+            return "The " + kind + " " + Messages.of(name) + " is declared twice.";
         }
 
-        boolean once(Code code, String name, Path at, String message) {
-            Path before = name.isEmpty() ? null : first.putIfAbsent(name, at);
-            if (before != null) {
-                found.add(code, at, new Link(before, "declared here first"), "%s\n\nRename one of the two.", message);
+        /** Returns whether the name is new; otherwise reports it, with a link to its first declaration. */
+        boolean registerUnique(Code code, String name, Path path, String message) {
+            Path firstDeclaration = name.isEmpty() ? null : firstDeclarations.putIfAbsent(name, path);
+            if (firstDeclaration != null) {
+                diagnostics.add(
+                        code,
+                        path,
+                        new Link(firstDeclaration, "declared here first"),
+                        "%s\n\nRename one of the two.",
+                        message);
             }
-            return before == null;
+            return firstDeclaration == null;
         }
     }
 }

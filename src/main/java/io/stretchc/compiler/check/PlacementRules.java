@@ -20,90 +20,116 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks tags, whether streams find enough servers by them, and whether these are in the right sites. */
+/** Checks tags and placements: each stream must find enough servers, spread over enough sites. */
 final class PlacementRules implements Rule {
-    /** The number of streams that a finding names. */
-    private static final int MOST = 5;
+    private static final int MAX_STREAMS_NAMED = 5;
+
+    /** The keys of the topology whose values become tags. */
+    private static final List<String> TAG_KEYS = List.of("dc", "region", "unique", "tags");
 
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
-        lowerCase(topology, found);
-        uniqueTags(topology, found);
-        Topology t = topology.source();
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        checkTagsAreLowerCase(topology, diagnostics);
+        checkUniqueTags(topology, diagnostics);
+        Topology source = topology.source();
         if (topology.membersUnclear(topology.backbone())) {
             return;
         }
-        var byPlacement = new HashMap<@Nullable PlacementName, Candidates>();
-        byPlacement.put(null, Candidates.of(topology.backbone(), null));
-        Path.ROOT.child("placements").each(t.placements(), (p, at) -> {
-            if (!topology.doubts().within(at)) {
-                var candidates = Candidates.of(topology.backbone(), p);
-                byPlacement.putIfAbsent(p.name(), candidates);
-                placement(p, candidates, topology, at, found);
+        var byPlacement = new HashMap<@Nullable PlacementName, PlacementCandidates>();
+        byPlacement.put(null, PlacementCandidates.of(topology.backbone(), null));
+        Path.ROOT.child("placements").each(source.placements(), (placement, path) -> {
+            if (!topology.doubts().hasErrorWithin(path)) {
+                var candidates = PlacementCandidates.of(topology.backbone(), placement);
+                byPlacement.putIfAbsent(placement.name(), candidates);
+                checkPlacement(placement, candidates, topology, path, diagnostics);
             }
         });
-        Path.ROOT.child("streams").each(t.streams(), (s, at) -> {
-            Candidates candidates = byPlacement.get(s.placement());
+        Path.ROOT.child("streams").each(source.streams(), (stream, path) -> {
+            PlacementCandidates candidates = byPlacement.get(stream.placement());
             if (candidates != null) {
-                stream(s, candidates, t, at, found);
+                checkStream(stream, candidates, source, path, diagnostics);
             }
         });
-        Path.ROOT.child("sites").each(t.sites(), (site, at) -> stopped(t, byPlacement, site, at, found));
+        Path.ROOT
+                .child("sites")
+                .each(
+                        source.sites(),
+                        (site, path) -> checkStreamQuorumAfterSiteLoss(source, byPlacement, site, path, diagnostics));
     }
 
-    /** Names the streams that can keep a replica but no majority when a site is lost. */
-    private static void stopped(
-            Topology t, Map<@Nullable PlacementName, Candidates> where, Site site, Path at, Diagnostics found) {
-        var stopped = new ArrayList<String>();
-        for (StreamSpec s : t.streams()) {
-            Candidates c = where.get(s.placement());
-            int left = s.replicas() - (c == null || c.hasDoubts() ? 0 : c.distinctUniqueIn(site.name()));
-            boolean odd = s.replicas() % 2 == 1; // an even number has a finding of its own
-            if (odd && left > 0 && left <= s.replicas() / 2) {
-                stopped.add(Messages.of(s.name()) + " keeps " + left + " of " + s.replicas() + " replicas");
+    /** Reports the streams that may keep a replica but lose their quorum when this site is lost. */
+    private static void checkStreamQuorumAfterSiteLoss(
+            Topology source,
+            Map<@Nullable PlacementName, PlacementCandidates> byPlacement,
+            Site site,
+            Path path,
+            Diagnostics diagnostics) {
+        var withoutQuorum = new ArrayList<String>();
+        for (StreamSpec stream : source.streams()) {
+            PlacementCandidates candidates = byPlacement.get(stream.placement());
+            int surviving = stream.replicas()
+                    - (candidates == null || candidates.hasDoubtfulServer()
+                            ? 0
+                            : candidates.maxReplicasIn(site.name()));
+            boolean odd = stream.replicas() % 2 == 1; // An even number of replicas is reported as PL110.
+            if (odd && surviving > 0 && surviving <= stream.replicas() / 2) {
+                withoutQuorum.add(
+                        Messages.of(stream.name()) + " keeps " + surviving + " of " + stream.replicas() + " replicas");
             }
         }
-        if (!stopped.isEmpty() && t.sites().size() > 1) {
-            String some = Messages.some(stopped, MOST, MOST);
-            found.add(Code.PL116, at.child("name"), """
+        if (!withoutQuorum.isEmpty() && source.sites().size() > 1) {
+            String examples = Messages.some(withoutQuorum, MAX_STREAMS_NAMED, MAX_STREAMS_NAMED);
+            diagnostics.add(Code.PL116, path.child("name"), """
                     The loss of site `%s` can stop %s [stream|streams]: %s.
 
                     Place the streams so that no site can hold half of their replicas. This needs three sites. With two
-                    sites, accept PL116 and give the reason.""", site.name(), stopped.size(), some);
+                    sites, accept PL116 and give the reason.""", site.name(), withoutQuorum.size(), examples);
         }
     }
 
-    private static void uniqueTags(ResolvedTopology topology, Diagnostics found) {
+    private static void checkUniqueTags(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
             String prefix = cluster.uniqueTag().prefix();
-            for (ServerModel s : cluster.servers()) {
-                List<String> values = Candidates.uniqueValues(s, prefix);
-                if (s.votes() && values.isEmpty() && !s.doubtful()) {
+            for (ServerModel server : cluster.servers()) {
+                List<String> values = PlacementCandidates.uniqueValues(server, prefix);
+                if (server.votes() && values.isEmpty() && !server.doubtful()) {
                     String effect = cluster.lone()
                             ? ". It runs alone, where unique tags do nothing"
                             : ", so no stream is ever placed on it";
-                    found.add(Code.PL101, s.path(), """
+                    diagnostics.add(Code.PL101, server.path(), """
                             The server `%s` has no tag that starts with `%s`%s.
 
-                            Add such a tag, or have it generated with `unique_value: server_name`.""", s.name(), prefix, effect);
+                            Add such a tag, or have it generated with `unique_value: server_name`.""", server.name(), prefix, effect);
                 } else if (values.size() > 1) {
-                    String other =
+                    String hint =
                             cluster.uniqueTag().generated() ? "; with `unique_value: tags`, none is generated" : "";
-                    found.add(Code.PL112, s.path().child("tags"), """
+                    diagnostics.add(
+                            Code.PL112,
+                            server.path().child("tags"),
+                            """
                             The server `%s` has %s tags that start with `%s`: %s.
 
-                            Keep one of them%s.""", s.name(), values.size(), prefix, values, other);
+                            Keep one of them%s.""",
+                            server.name(),
+                            values.size(),
+                            prefix,
+                            values,
+                            hint);
                 }
             }
         }
     }
 
-    private static void placement(
-            Placement p, Candidates candidates, ResolvedTopology topology, Path at, Diagnostics found) {
+    private static void checkPlacement(
+            Placement placement,
+            PlacementCandidates candidates,
+            ResolvedTopology topology,
+            Path path,
+            Diagnostics diagnostics) {
         String prefix = topology.backbone().uniqueTag().prefix();
-        at.child("tags").each(p.tags(), (tag, tagAt) -> {
+        path.child("tags").each(placement.tags(), (tag, tagPath) -> {
             if (Tag.disablesUnique(tag, prefix)) {
-                found.add(Code.PL102, tagAt, """
+                diagnostics.add(Code.PL102, tagPath, """
                         The placement tag `%s` starts with the unique prefix `%s`, which silently disables the unique
                         tag for its streams.
 
@@ -111,121 +137,174 @@ final class PlacementRules implements Rule {
             }
         });
         if (candidates.matching().isEmpty()) {
-            found.add(Code.PL105, at.child("tags"), """
+            diagnostics.add(Code.PL105, path.child("tags"), """
                     No JetStream server has all tags of the placement `%s`: %s.
 
-                    Give the tags to servers, or correct the placement.""", p.name(), p.tags());
+                    Give the tags to servers, or correct the placement.""", placement.name(), placement.tags());
         }
-        boolean known = topology.source().site(p.preferredSite()).isPresent();
-        if (p.preferredSite() != null
-                && known
+        boolean siteExists = topology.source().site(placement.preferredSite()).isPresent();
+        if (placement.preferredSite() != null
+                && siteExists
                 && !candidates.matching().isEmpty()
-                && !candidates.sites().contains(p.preferredSite())) {
-            found.add(Code.PL111, at.child("preferred_site"), """
+                && !candidates.sites().contains(placement.preferredSite())) {
+            diagnostics.add(
+                    Code.PL111,
+                    path.child("preferred_site"),
+                    """
                     No server that matches the placement `%s` is in its preferred site `%s`.
 
-                    Set `preferred_site` to one of %s.""", p.name(), p.preferredSite(), candidates.sites());
+                    Set `preferred_site` to one of %s.""",
+                    placement.name(),
+                    placement.preferredSite(),
+                    candidates.sites());
         }
     }
 
-    private static void stream(StreamSpec s, Candidates c, Topology t, Path at, Diagnostics found) {
-        Path replicas = at.child("replicas");
-        int matching = c.matching().size();
-        String where = s.placement() == null ? "" : " of placement " + Messages.of(s.placement());
-        if (s.replicas() > 1 && s.replicas() % 2 == 0) {
-            found.add(Code.PL110, replicas, """
+    private static void checkStream(
+            StreamSpec stream, PlacementCandidates candidates, Topology source, Path path, Diagnostics diagnostics) {
+        Path replicasPath = path.child("replicas");
+        int matching = candidates.matching().size();
+        String ofPlacement = stream.placement() == null ? "" : " of placement " + Messages.of(stream.placement());
+        if (stream.replicas() > 1 && stream.replicas() % 2 == 0) {
+            diagnostics.add(Code.PL110, replicasPath, """
                     The stream `%s` has %s replicas, but survives no more losses than with %s.
 
-                    Use an odd number of replicas.""", s.name(), s.replicas(), s.replicas() - 1);
+                    Use an odd number of replicas.""", stream.name(), stream.replicas(), stream.replicas() - 1);
         }
         if (matching == 0) {
-            if (s.placement() == null) {
-                found.add(Code.PL105, at, """
+            if (stream.placement() == null) {
+                diagnostics.add(Code.PL105, path, """
                         No server can take the stream `%s`.
 
-                        Declare JetStream servers.""", s.name());
+                        Declare JetStream servers.""", stream.name());
             }
             return;
         }
-        Link link = placementLink(s.placement(), t);
-        if (matching < s.replicas()) {
-            String some = "only " + Messages.count(matching, "JetStream server");
-            String few = s.placement() == null
-                    ? "there " + (matching == 1 ? "is " : "are ") + some
-                    : some + (matching == 1 ? " has" : " have") + " the tags" + where;
-            String more = s.placement() == null ? "Declare more servers" : "Give the tags to more servers";
-            found.add(Code.PL103, replicas, link, """
+        Link link = placementLink(stream.placement(), source);
+        if (matching < stream.replicas()) {
+            String shortage = describeShortage(stream, matching);
+            String remedy = stream.placement() == null ? "Declare more servers" : "Give the tags to more servers";
+            diagnostics.add(
+                    Code.PL103,
+                    replicasPath,
+                    link,
+                    """
                     The stream `%s` wants %s replicas, but %s: %s.
 
-                    %s, or ask for fewer replicas.""", s.name(), s.replicas(), few, c.names(), more);
+                    %s, or ask for fewer replicas.""",
+                    stream.name(),
+                    stream.replicas(),
+                    shortage,
+                    candidates.serverNames(),
+                    remedy);
             return;
         }
-        int distinct = c.distinctUnique();
-        if (distinct < s.replicas()) {
-            found.add(Code.PL104, replicas, link, """
+        int distinct = candidates.maxReplicas();
+        if (distinct < stream.replicas()) {
+            diagnostics.add(
+                    Code.PL104,
+                    replicasPath,
+                    link,
+                    """
                     The stream `%s` wants %s replicas, but the %s matching servers%s have only %s distinct values of
                     `%s`.
 
                     Give the tags to servers with other unique tags, or ask for fewer replicas.
-                    """, s.name(), s.replicas(), matching, where, distinct, c.prefix());
+                    """,
+                    stream.name(),
+                    stream.replicas(),
+                    matching,
+                    ofPlacement,
+                    distinct,
+                    candidates.uniquePrefix());
             return;
         }
-        inOneSite(s, c, t, at, link, found);
+        checkSiteSpread(stream, candidates, source, path, link, diagnostics);
     }
 
-    private static void inOneSite(StreamSpec s, Candidates c, Topology t, Path at, Link link, Diagnostics found) {
-        Path where = at.child(s.placement() == null ? "name" : "placement");
-        if (t.sites().size() < 2) {
+    private static String describeShortage(StreamSpec stream, int matching) {
+        String servers = "only " + Messages.count(matching, "JetStream server");
+        if (stream.placement() == null) {
+            return (matching == 1 ? "there is " : "there are ") + servers;
+        }
+        return servers + (matching == 1 ? " has" : " have") + " the tags of placement "
+                + Messages.of(stream.placement());
+    }
+
+    /** Reports a stream whose replicas are, or may end up, all in one site. */
+    private static void checkSiteSpread(
+            StreamSpec stream,
+            PlacementCandidates candidates,
+            Topology source,
+            Path path,
+            Link link,
+            Diagnostics diagnostics) {
+        Path placementPath = path.child(stream.placement() == null ? "name" : "placement");
+        if (source.sites().size() < 2) {
             return;
         }
-        if (s.replicas() == 1) {
-            found.add(Code.PL106, at.child("replicas"), """
+        if (stream.replicas() == 1) {
+            diagnostics.add(Code.PL106, path.child("replicas"), """
                     The stream `%s` has one replica and is lost with the site that holds it.
 
-                    Use 3 replicas across sites, mirror it, or back it up.""", s.name());
-        } else if (!c.hasDoubts() && c.sites().size() == 1) {
-            found.add(Code.PL106, where, link, """
+                    Use 3 replicas across sites, mirror it, or back it up.""", stream.name());
+        } else if (!candidates.hasDoubtfulServer() && candidates.sites().size() == 1) {
+            diagnostics.add(
+                    Code.PL106,
+                    placementPath,
+                    link,
+                    """
                     The stream `%s` lies within the site `%s` and is lost with it.
 
-                    Place it across sites, mirror it into another, or back it up.""", s.name(), c.sites().get(0));
-        } else if (!c.hasDoubts()) {
-            int few = s.replicas() / 2;
-            c.sites().stream()
-                    .filter(n -> c.distinctUniqueIn(n) >= s.replicas())
-                    .limit(1)
-                    .forEach(site -> {
-                        int all = c.distinctUniqueIn(site);
-                        found.add(Code.PL106, where, link, """
+                    Place it across sites, mirror it into another, or back it up.""",
+                    stream.name(),
+                    candidates.sites().get(0));
+        } else if (!candidates.hasDoubtfulServer()) {
+            int minority = stream.replicas() / 2;
+            candidates.sites().stream()
+                    .filter(n -> candidates.maxReplicasIn(n) >= stream.replicas())
+                    .findFirst()
+                    .ifPresent(site -> {
+                        int matching = candidates.maxReplicasIn(site);
+                        diagnostics.add(
+                                Code.PL106,
+                                placementPath,
+                                link,
+                                """
                         The stream `%s` may end up within the site `%s`, where %s servers match, and be lost with it.
 
                         Tag %s servers in one site and %s in another, and place the stream by that tag.
-                        """, s.name(), site, all, s.replicas() - few, few);
+                        """,
+                                stream.name(),
+                                site,
+                                matching,
+                                stream.replicas() - minority,
+                                minority);
                     });
         }
     }
 
-    private static Link placementLink(@Nullable PlacementName name, Topology t) {
-        return t.placement(name)
-                .map(p ->
-                        new Link(Path.ROOT.child("placements").at(t.placements().indexOf(p)), "the placement"))
+    private static Link placementLink(@Nullable PlacementName name, Topology source) {
+        return source.placement(name)
+                .map(p -> new Link(
+                        Path.ROOT.child("placements").at(source.placements().indexOf(p)), "the placement"))
                 .orElse(new Link(Path.ROOT.child("sites"), "the servers"));
     }
 
-    private static final List<String> KEYS = List.of("dc", "region", "unique", "tags");
-
     /** nats-server compares and reports tags in lower case, so a tag in upper case reads back differently. */
-    private static void lowerCase(ResolvedTopology topology, Diagnostics found) {
-        topology.clusters().forEach(c -> folded(c.uniqueTag().prefix(), c.path().child("unique_tag"), found));
-        found.document().texts((key, at, text) -> {
-            if (KEYS.contains(key)) {
-                folded(text, at, found);
+    private static void checkTagsAreLowerCase(ResolvedTopology topology, Diagnostics diagnostics) {
+        topology.clusters()
+                .forEach(c -> checkLowerCase(c.uniqueTag().prefix(), c.path().child("unique_tag"), diagnostics));
+        diagnostics.document().texts((key, path, text) -> {
+            if (TAG_KEYS.contains(key)) {
+                checkLowerCase(text, path, diagnostics);
             }
         });
     }
 
-    private static void folded(String tag, Path at, Diagnostics found) {
+    private static void checkLowerCase(String tag, Path path, Diagnostics diagnostics) {
         if (!Tag.fold(tag).equals(tag)) {
-            found.add(Code.PL108, at, """
+            diagnostics.add(Code.PL108, path, """
                     nats-server reads the tag `%s` as `%s`.
 
                     Write `%s`.""", tag, Tag.fold(tag), Tag.fold(tag));

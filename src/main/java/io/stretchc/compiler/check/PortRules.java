@@ -20,69 +20,72 @@ import java.util.stream.Stream;
 
 /** Checks that servers of one machine share no port and no store directory, and that required listeners exist. */
 final class PortRules implements Rule {
-    /** The server that uses a port, and the purpose of the port. */
-    private record Holder(ServerModel server, String purpose) {
+    /** A port of a server, by its key under {@code ports}. */
+    private record PortUse(ServerModel server, String purpose) {
         Path path() {
             return server.path().child("ports").child(purpose);
         }
     }
 
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
-        Map<String, List<Holder>> ports = new HashMap<>();
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        Map<String, List<PortUse>> ports = new HashMap<>();
         Map<String, ServerModel> stores = new HashMap<>();
         for (ClusterModel cluster : topology.clusters()) {
             // A replacement uses the address of the server that it replaces, and never runs beside it.
             cluster.all().filter(s -> s.role() != Role.REPLACEMENT).forEach(s -> {
-                ports(s, cluster.routed(), ports, found);
-                store(s, stores, found);
+                checkPorts(s, cluster, ports, diagnostics);
+                checkStoreDirectory(s, stores, diagnostics);
             });
         }
-        listeners(topology, found);
+        checkRequiredListeners(topology, diagnostics);
     }
 
-    private static void ports(ServerModel server, boolean routed, Map<String, List<Holder>> taken, Diagnostics found) {
-        var open = new LinkedHashMap<>(server.ports().byPurpose());
-        if (!routed) {
-            open.remove("cluster");
+    private static void checkPorts(
+            ServerModel server, ClusterModel cluster, Map<String, List<PortUse>> inUse, Diagnostics diagnostics) {
+        var openPorts = new LinkedHashMap<>(server.ports().byPurpose());
+        if (!cluster.hasRoutePort()) {
+            openPorts.remove("cluster");
         }
-        open.forEach((purpose, port) -> {
-            var mine = new Holder(server, purpose);
+        openPorts.forEach((purpose, port) -> {
+            var current = new PortUse(server, purpose);
             boolean reported = false;
-            for (String machine : Machines.of(server)) {
-                List<Holder> others = taken.computeIfAbsent(machine + " " + port, k -> new ArrayList<>());
-                Holder other = others.stream()
-                        .filter(o -> Machines.sameSocket(o.server(), server))
+            for (String machine : Machines.namesOf(server)) {
+                List<PortUse> others = inUse.computeIfAbsent(machine + " " + port, k -> new ArrayList<>());
+                PortUse other = others.stream()
+                        .filter(o -> Machines.haveOverlappingListenAddresses(o.server(), server))
                         .findFirst()
                         .orElse(null);
-                others.add(mine);
+                others.add(current);
                 if (other != null && !reported) {
-                    clash(mine, other, port, machine, found);
+                    reportPortConflict(current, other, port, machine, diagnostics);
                     reported = true;
                 }
             }
         });
     }
 
-    private static void clash(Holder mine, Holder other, int port, String machine, Diagnostics found) {
+    private static void reportPortConflict(
+            PortUse current, PortUse other, int port, String machine, Diagnostics diagnostics) {
 
-        ServerModel server = mine.server();
-        boolean itself = other.server().path().equals(server.path());
-        String holder = itself ? "the same server" : Messages.of(other.server().name());
-        boolean sameName = server.host().equalsIgnoreCase(other.server().host());
-        String where = sameName || machine.equals(Machines.LOOPBACK)
+        ServerModel server = current.server();
+        boolean sameServer = other.server().path().equals(server.path());
+        String holder =
+                sameServer ? "the same server" : Messages.of(other.server().name());
+        boolean sameHostName = server.host().equalsIgnoreCase(other.server().host());
+        String where = sameHostName || machine.equals(Machines.LOOPBACK)
                 ? " on host " + Messages.of(server.host())
                 : ", which listens on the same machine " + Messages.of(machine);
         var link = new Link(other.path(), "the other port");
-        String use = mine.purpose() + " port " + port;
+        String use = current.purpose() + " port " + port;
         Optional<ServerModel> wildcard = Stream.of(other.server(), server)
-                .filter(s -> !sameName && Machines.everywhere(s.listen()))
+                .filter(s -> !sameHostName && Machines.isWildcard(s.listen()))
                 .findFirst();
         if (wildcard.isPresent()) {
             ServerModel binding = wildcard.get();
-            found.add(
+            diagnostics.add(
                     Code.NW101,
-                    mine.path(),
+                    current.path(),
                     link,
                     """
                     The %s of `%s` is already used as the %s port of %s: `%s` and `%s` are one machine, and `%s` listens
@@ -100,62 +103,63 @@ final class PortRules implements Rule {
                     binding.listen());
             return;
         }
-        found.add(Code.NW101, mine.path(), link, """
+        diagnostics.add(Code.NW101, current.path(), link, """
                 The %s of `%s` is already used as the %s port of %s%s.
 
                 Give one of them another port or host.""", use, server.name(), other.purpose(), holder, where);
     }
 
-    private static void store(ServerModel server, Map<String, ServerModel> taken, Diagnostics found) {
+    private static void checkStoreDirectory(
+            ServerModel server, Map<String, ServerModel> inUse, Diagnostics diagnostics) {
         if (!server.votes()) {
             return;
         }
         String directory = server.storeDir().replaceAll("/+$", "").replaceFirst("^\\./", "");
         ServerModel other = null;
-        for (String machine : Machines.of(server)) {
-            ServerModel holder = taken.putIfAbsent(machine + " " + directory, server);
+        for (String machine : Machines.namesOf(server)) {
+            ServerModel holder = inUse.putIfAbsent(machine + " " + directory, server);
             other = other == null ? holder : other;
         }
-        if (other != null && !server.name().text().isEmpty() && !same(server, other)) {
+        if (other != null && !server.name().text().isEmpty() && !isDuplicateName(server, other)) {
 
             boolean standIn = server.role() == Role.STAND_IN;
-            String who = (standIn ? "stand-in for " : "server ") + Messages.of(server.name());
+            String subject = (standIn ? "stand-in for " : "server ") + Messages.of(server.name());
             String host = Messages.of(server.host()) + (standIn ? "; a stand-in must start empty" : "");
             var holder = new Link(other.path(), "the other server");
-            Path at = server.path().child("store_dir");
-            found.add(Code.NW105, at, holder, """
+            Path path = server.path().child("store_dir");
+            diagnostics.add(Code.NW105, path, holder, """
                     The %s would use the store directory `%s` of `%s` on host %s.
 
                     Put `{server}` into `store_dir`, or give this server a directory of its own.
-                    """, who, server.storeDir(), other.name(), host);
+                    """, subject, server.storeDir(), other.name(), host);
         }
     }
 
-    /** Returns whether both have the same name, which is reported already. */
-    private static boolean same(ServerModel a, ServerModel b) {
-        return a.name().equals(b.name()) && a.role() != Role.STAND_IN && b.role() != Role.STAND_IN;
+    /** {@link NameRules} reports a duplicate name. A stand-in has the name of its original by design. */
+    private static boolean isDuplicateName(ServerModel first, ServerModel second) {
+        return first.name().equals(second.name()) && first.role() != Role.STAND_IN && second.role() != Role.STAND_IN;
     }
 
-    private static void listeners(ResolvedTopology topology, Diagnostics found) {
+    private static void checkRequiredListeners(ResolvedTopology topology, Diagnostics diagnostics) {
         ClusterModel backbone = topology.backbone();
-        List<ServerModel> closed = backbone.servers().stream()
+        List<ServerModel> withoutGatewayPort = backbone.servers().stream()
                 .filter(s -> backbone.gateway() != null && s.ports().gateway() == null)
                 .toList();
-        closed.forEach(s -> found.add(Code.NW102, s.path(), """
+        withoutGatewayPort.forEach(s -> diagnostics.add(Code.NW102, s.path(), """
                 The server `%s` has no gateway port, but the topology declares gateways.
 
                 Add `ports.gateway` on every server of the cluster.""", s.name()));
-        Path.ROOT.child("leaf_clusters").each(topology.source().leafClusters(), (leaf, leafAt) -> {
-            leafAt.child("remotes").each(leaf.remotes(), (remote, at) -> {
+        Path.ROOT.child("leaf_clusters").each(topology.source().leafClusters(), (leaf, leafPath) -> {
+            leafPath.child("remotes").each(leaf.remotes(), (remote, path) -> {
                 List<SiteName> sites = remote.sites();
                 if (backbone.servers().stream()
                         .noneMatch(s -> s.ports().leaf() != null && (sites.isEmpty() || sites.contains(s.site())))) {
                     String where = (sites.size() == 1 ? " in site " : " in the sites ") + Messages.all(sites);
-                    String in = sites.isEmpty() ? "" : where;
-                    found.add(Code.NW102, at, """
+                    String inSites = sites.isEmpty() ? "" : where;
+                    diagnostics.add(Code.NW102, path, """
                             The leaf cluster `%s` finds no server of the backbone with a leaf port%s.
 
-                            Add `ports.leaf` to servers of the backbone%s.""", leaf.name(), in, in);
+                            Add `ports.leaf` to servers of the backbone%s.""", leaf.name(), inSites, inSites);
                 }
             });
         });

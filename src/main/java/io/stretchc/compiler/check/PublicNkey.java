@@ -1,29 +1,39 @@
 package io.stretchc.compiler.check;
 
-/** Recognises misspelt public nkeys. An nkey ends with a checksum, and nats-server refuses one whose checksum is wrong. */
+/** Detects mistyped public nkeys. An nkey ends with a checksum, and nats-server rejects one that does not match. */
 final class PublicNkey {
-    private static final String DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
-    private static final int CHECKSUM = 16;
+    private static final String BASE32_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+    private static final int BITS_PER_CHARACTER = 5;
+    private static final int CHECKSUM_BITS = 16;
+    private static final int CRC_POLYNOMIAL = 0x1021;
 
     private PublicNkey() {}
 
-    /** Returns whether a key has the right form, but not the right checksum: a CRC-16 (XMODEM), its lower byte first. */
-    static boolean misspelt(String key) {
+    /** Returns whether a well-formed key has a wrong checksum: a CRC-16 (XMODEM), stored with its low byte first. */
+    static boolean hasWrongChecksum(String key) {
         if (!key.matches("[A-Z2-7]{56}")) {
             return false;
         }
-        int remainder = 0;
-        int bits = key.length() * 5 - CHECKSUM;
-        int found = 0;
-        for (int i = 0; i < key.length() * 5; i++) {
-            int bit = DIGITS.indexOf(key.charAt(i / 5)) >> (4 - i % 5) & 1;
-            if (i < bits) {
-                boolean divides = (remainder >> (CHECKSUM - 1) & 1) != bit;
-                remainder = (remainder << 1 & 0xffff) ^ (divides ? 0x1021 : 0);
-            } else {
-                found = found << 1 | bit;
+        int totalBits = key.length() * BITS_PER_CHARACTER;
+        int payloadBits = totalBits - CHECKSUM_BITS;
+        int computed = 0;
+        for (int i = 0; i < payloadBits; i++) {
+            int topBit = (computed >> (CHECKSUM_BITS - 1)) & 1;
+            computed = (computed << 1) & 0xffff;
+            if (topBit != bitAt(key, i)) {
+                computed ^= CRC_POLYNOMIAL;
             }
         }
-        return (found >> 8 | (found & 0xff) << 8) != remainder;
+        int stored = 0;
+        for (int i = payloadBits; i < totalBits; i++) {
+            stored = (stored << 1) | bitAt(key, i);
+        }
+        int storedHighByteFirst = (stored >> 8) | ((stored & 0xff) << 8);
+        return storedHighByteFirst != computed;
+    }
+
+    private static int bitAt(String key, int index) {
+        int digit = BASE32_ALPHABET.indexOf(key.charAt(index / BITS_PER_CHARACTER));
+        return (digit >> (BITS_PER_CHARACTER - 1 - index % BITS_PER_CHARACTER)) & 1;
     }
 }

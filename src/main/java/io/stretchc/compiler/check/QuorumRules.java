@@ -16,68 +16,73 @@ import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Technique;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
-/** Checks which losses the meta group survives, and whether the topology keeps enough ready to restore its quorum. */
+/**
+ * Checks which failures the meta group survives, and whether the topology has enough standbys to restore its quorum.
+ */
 final class QuorumRules implements Rule {
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
-            boolean leaf = !cluster.path().equals(topology.backbone().path());
+            boolean isLeaf = !cluster.path().equals(topology.backbone().path());
             boolean withoutJetStream =
                     !cluster.servers().isEmpty() && cluster.voters().isEmpty();
             // Core NATS has no meta group; a backbone with streams needs one.
-            boolean core =
-                    withoutJetStream && (leaf || topology.source().streams().isEmpty());
-            if (!topology.membersUnclear(cluster) && !core) {
-                size(cluster, found);
+            boolean coreNatsOnly =
+                    withoutJetStream && (isLeaf || topology.source().streams().isEmpty());
+            if (!topology.membersUnclear(cluster) && !coreNatsOnly) {
+                checkVoterCount(cluster, diagnostics);
             }
         }
-        reserves(topology, found);
-        declaredTechnique(topology.source(), found);
+        checkStandbys(topology, diagnostics);
+        checkDeclaredTechnique(topology.source(), diagnostics);
         if (topology.membersUnclear(topology.backbone())) {
             return;
         }
-        spanning(topology.backbone(), found);
+        checkSuperCluster(topology.backbone(), diagnostics);
         List<SiteName> sites =
                 topology.source().sites().stream().map(Site::name).toList();
         for (int i = 0; i < sites.size(); i++) {
-            if (sites.indexOf(sites.get(i)) == sites.lastIndexOf(sites.get(i))) {
-                loss(topology, i, found);
+            boolean uniquelyNamed = Collections.frequency(sites, sites.get(i)) == 1;
+            if (uniquelyNamed) {
+                checkSiteLoss(topology, i, diagnostics);
             }
         }
     }
 
-    private static void size(ClusterModel cluster, Diagnostics found) {
+    private static void checkVoterCount(ClusterModel cluster, Diagnostics diagnostics) {
         int voters = cluster.voters().size();
-        Path at = cluster.path().child("name");
+        Path path = cluster.path().child("name");
         String group = "The meta group" + (cluster.name().isEmpty() ? "" : " of " + Messages.of(cluster.name()));
         if (voters == 1 && cluster.lone()) {
             ServerName only = cluster.servers().get(0).name();
-            found.add(Code.QM105, at, """
+            diagnostics.add(Code.QM105, path, """
                     The cluster `%s` consists of one server, `%s`, which is compiled to run without a meta group:
                     JetStream works, but all its data is lost with the server.
 
                     Use three JetStream servers.""", cluster.name(), only);
         } else if (voters == 1 && cluster.gateway() == null) {
-            found.add(Code.QM105, at, """
+            diagnostics.add(Code.QM105, path, """
                     %s has 1 voter, but a server with routes expects at least two, so no leader is ever elected and
                     JetStream does not work.
 
                     Use three JetStream servers, or a single server without arbiters, stand-ins and replacements.
                     """, group);
         } else if (voters == 1) {
-            found.add(Code.QM105, at, """
+            diagnostics.add(Code.QM105, path, """
                     %s has 1 voter in this cluster; without voters of other clusters no leader is ever elected.
 
                     Use three JetStream servers.""", group);
         } else if (voters < 3) {
-            found.add(Code.QM105, at, """
+            diagnostics.add(Code.QM105, path, """
                     %s has %s voters, but surviving the loss of one takes at least three.
 
                     Add JetStream servers.""", group, voters);
         } else if (voters % 2 == 0) {
-            found.add(Code.QM101, at, """
+            diagnostics.add(Code.QM101, path, """
                     %s has %s voters and survives the loss of %s of them, the same number as %s voters would.
 
                     Add a voter, ideally in a third site, or remove one.
@@ -89,13 +94,13 @@ final class QuorumRules implements Rule {
      * Reports a meta group that spans clusters: all clusters connected by gateways have one meta group, whatever their
      * domains (2.9 to 2.15).
      */
-    private static void spanning(ClusterModel backbone, Diagnostics found) {
+    private static void checkSuperCluster(ClusterModel backbone, Diagnostics diagnostics) {
         int voters = backbone.voters().size();
         int others = backbone.gateway() == null
                 ? 0
                 : backbone.gateway().others(backbone.name()).size();
         if (others > 0 && voters > 0) {
-            found.add(Code.QM107, Path.ROOT.child("gateway"), """
+            diagnostics.add(Code.QM107, Path.ROOT.child("gateway"), """
                     The meta group spans `%s` and %s other [cluster|clusters], even if each has a domain of its own.
                     Only the %s voters of this cluster are known, so every statement about the quorum leaves out the
                     others.
@@ -105,12 +110,13 @@ final class QuorumRules implements Rule {
         }
     }
 
-    private static void declaredTechnique(Topology t, Diagnostics found) {
-        ServerVersion version = t.cluster().version();
-        Technique declared = Technique.of(t.cluster().recovery());
+    private static void checkDeclaredTechnique(Topology source, Diagnostics diagnostics) {
+        ServerVersion version = source.cluster().version();
+        Technique declared = Technique.of(source.cluster().recovery());
         if (version != null && declared != null && !declared.worksOn(version)) {
             String best = JsonResult.word(Technique.bestOn(version));
-            found.add(Code.QM103, Path.ROOT.child("cluster").child("recovery"), """
+            diagnostics.add(
+                    Code.QM103, Path.ROOT.child("cluster").child("recovery"), """
                     Recovery by %s does not work on nats-server %s.
 
                     Set `recovery: auto`, or `recovery: %s`, which works on that version.
@@ -118,100 +124,112 @@ final class QuorumRules implements Rule {
         }
     }
 
-    private static void loss(ResolvedTopology topology, int index, Diagnostics found) {
+    private static void checkSiteLoss(ResolvedTopology topology, int index, Diagnostics diagnostics) {
         Site site = topology.source().sites().get(index);
         ServerVersion version = topology.source().cluster().version();
         if (version == null) {
             return;
         }
-        var means = RecoveryReserves.against(topology.backbone(), site.name(), version);
-        int lost = means.lost().size();
-        int needed = Quorum.of(means.members());
-        Path at = Path.ROOT.child("sites").at(index).child("name");
-        if (lost == 0 || means.alive() >= needed) {
+        var coverage = RecoveryReserves.against(topology.backbone(), site.name(), version);
+        int lost = coverage.lost().size();
+        int needed = Quorum.of(coverage.members());
+        Path path = Path.ROOT.child("sites").at(index).child("name");
+        if (lost == 0 || coverage.survivors() >= needed) {
             return;
         }
-        if (means.alive() == 0) {
-            found.add(Code.QM102, at, """
+        if (coverage.survivors() == 0) {
+            diagnostics.add(
+                    Code.QM102, path, """
                     The loss of site `%s` takes %s of the meta group, so nothing is left to recover from.
 
                     Add servers in a second site or, better, in a second and a third.
                     """, site.name(), lost == 1 ? "the only voter" : "all " + lost + " voters");
             return;
         }
-        Technique wanted = Technique.of(topology.source().cluster().recovery());
-        Technique declared = wanted == null || !wanted.worksOn(version) ? null : wanted;
-        if (declared == null ? !means.enough() : !means.enough(declared)) {
-            String facts =
-                    "leaves " + means.alive() + " of " + means.members() + " voters where " + needed + " are needed";
-            String by = declared == null ? "" : " by " + declared.title();
-            String reserves = means.needed(declared == null ? Technique.bestOn(version) : declared);
-            found.add(Code.QM102, at, """
+        Technique configured = Technique.of(topology.source().cluster().recovery());
+        Technique declared = configured == null || !configured.worksOn(version) ? null : configured;
+        boolean sufficient = declared == null ? coverage.isSufficient() : coverage.isSufficient(declared);
+        if (!sufficient) {
+            String outcome = "leaves " + coverage.survivors() + " of " + coverage.members() + " voters where " + needed
+                    + " are needed";
+            String byTechnique = declared == null ? "" : " by " + declared.title();
+            String missing = coverage.describeMissing(declared == null ? Technique.bestOn(version) : declared);
+            diagnostics.add(
+                    Code.QM102, path, """
                     The loss of site `%s` %s, and on nats-server %s the topology does not keep enough ready to restore
                     the quorum%s (%s).
 
-                    Declare %s.""", site.name(), facts, version, by, means.summary(), reserves);
+                    Declare %s.""", site.name(), outcome, version, byTechnique, coverage.summary(), missing);
         }
-        if (means.arbiters() > 0
-                && !means.enough(Technique.ARBITER)
-                && !means.enough(Technique.NEW_SERVERS)
+        if (coverage.arbiters() > 0
+                && !coverage.isSufficient(Technique.ARBITER)
+                && !coverage.isSufficient(Technique.NEW_SERVERS)
                 && !Technique.ARBITER.worksOn(version)) {
-            uselessArbiters(topology, means, found);
+            reportIneffectiveArbiters(topology, coverage, diagnostics);
         }
     }
 
-    /** Reports arbiters that do not help: from 2.12 on the votes of a few empty servers with new names do not count. */
-    private static void uselessArbiters(ResolvedTopology topology, RecoveryReserves means, Diagnostics found) {
-        Path at = topology.backbone().reserves(Role.ARBITER).stream()
-                .filter(a -> !means.site().equals(a.site()))
+    /**
+     * Reports arbiters that cannot restore the quorum: from 2.12 on, the votes of a few empty servers with new names do
+     * not count.
+     */
+    private static void reportIneffectiveArbiters(
+            ResolvedTopology topology, RecoveryReserves coverage, Diagnostics diagnostics) {
+        Path path = topology.backbone().reserves(Role.ARBITER).stream()
+                .filter(a -> !coverage.site().equals(a.site()))
                 .findFirst()
                 .map(a -> a.path().child("name"))
                 .orElse(Path.ROOT);
-        String count = means.arbiters() == 1 ? "One arbiter" : means.arbiters() + " arbiters";
-        String why = Technique.NEW_SERVERS.worksOn(means.version())
+        String count = coverage.arbiters() == 1 ? "One arbiter" : coverage.arbiters() + " arbiters";
+        String cause = Technique.NEW_SERVERS.worksOn(coverage.version())
                 ? "the vote of an empty server counts only if as many servers join as were lost"
                 : "votes of servers with new names are ignored";
-        found.add(Code.QM104, at, """
+        diagnostics.add(
+                Code.QM104, path, """
                 %s will not restore the meta quorum on nats-server %s if site `%s` is lost: %s.
 
-                %s""", count, means.version(), means.site(), why, insteadOfArbiters(means));
+                %s""", count, coverage.version(), coverage.site(), cause, remedyForArbiters(coverage));
     }
 
-    private static String insteadOfArbiters(RecoveryReserves means) {
-        String remove = (means.arbiters() == 1 ? "Remove it, or keep it" : "Remove them, or keep them")
+    private static String remedyForArbiters(RecoveryReserves coverage) {
+        String remove = (coverage.arbiters() == 1 ? "Remove it, or keep it" : "Remove them, or keep them")
                 + " for `stretchc plan --stop` and accept QM104; ";
-        if (Technique.RESCUE.worksOn(means.version())) {
+        if (Technique.RESCUE.worksOn(coverage.version())) {
             return remove + "META.RESCUE, which nats-server 2.15 brings, needs no further server.";
         }
-        return means.enough()
+        return coverage.isSufficient()
                 ? remove + "the declared stand-ins restore the quorum."
-                : "Declare " + means.needed(Technique.bestOn(means.version())) + ".";
+                : "Declare " + coverage.describeMissing(Technique.bestOn(coverage.version())) + ".";
     }
 
-    /** Checks arbiters and stand-ins: they must vote, and commands must tell them from the servers of their hosts. */
-    private static void reserves(ResolvedTopology topology, Diagnostics found) {
-        for (ServerModel reserve : topology.backbone().reserves()) {
-            if (reserve.role().votesOnly() && !reserve.votes()) {
-                String what = reserve.role() == Role.ARBITER ? "arbiter" : "stand-in for";
-                found.add(Code.QM106, reserve.path().child("jetstream"), """
+    /**
+     * Checks that arbiters and stand-ins vote, and that lifecycle commands can tell them from other servers on their
+     * host.
+     */
+    private static void checkStandbys(ResolvedTopology topology, Diagnostics diagnostics) {
+        for (ServerModel standby : topology.backbone().reserves()) {
+            if (standby.role().votesOnly() && !standby.votes()) {
+                String kind = standby.role() == Role.ARBITER ? "arbiter" : "stand-in for";
+                diagnostics.add(Code.QM106, standby.path().child("jetstream"), """
                         The %s `%s` has JetStream switched off, so it has no vote.
 
-                        Remove `jetstream: false`.""", what, reserve.name());
+                        Remove `jetstream: false`.""", kind, standby.name());
             }
         }
         if (topology.source().lifecycle().onePerHost()) {
-            List<ServerModel> beside = topology.backbone().reserves().stream()
+            Optional<ServerModel> onSharedHost = topology.backbone().reserves().stream()
                     .filter(topology.backbone()::besideAnother)
-                    .limit(1)
-                    .toList();
-            for (ServerModel r : beside) {
-                Path at = Path.ROOT.child("lifecycle");
-                found.add(Code.TP114, at, """
+                    .findFirst();
+            if (onSharedHost.isPresent()) {
+                ServerModel standby = onSharedHost.get();
+                Path path = Path.ROOT.child("lifecycle");
+                diagnostics.add(
+                        Code.TP114, path, """
                         The commands of `lifecycle` do not say which server of a host they mean, and `%s` may run the %s
                         `%s` beside another server. `apply` asks a person to start and stop such reserves.
 
                         Give each server a unit and a configuration of its own, and add `{server}` to the commands.
-                        """, r.host(), r.role().title(), r.name());
+                        """, standby.host(), standby.role().title(), standby.name());
             }
         }
     }

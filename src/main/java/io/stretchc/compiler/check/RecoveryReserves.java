@@ -13,13 +13,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The servers that a topology keeps ready for the loss of a site.
+ * The standby servers that survive the loss of one site, and whether they can restore the meta quorum.
  *
- * @param version the release that the cluster runs
- * @param members number of voters before the loss
- * @param arbiters number of arbiters in other sites
- * @param standIns stand-ins in other sites for servers of the lost site
- * @param lost servers of the lost site that vote
+ * @param site the lost site
+ * @param version the nats-server version that the cluster runs
+ * @param members the number of voters before the loss
+ * @param arbiters the number of arbiters in other sites
+ * @param standIns the servers of the lost site that have a stand-in in another site
+ * @param lost the voters of the lost site
  */
 public record RecoveryReserves(
         SiteName site,
@@ -28,7 +29,6 @@ public record RecoveryReserves(
         int arbiters,
         List<ServerName> standIns,
         List<ServerName> lost) {
-    /** Those for the loss of a site, on this release. */
     public static RecoveryReserves against(ClusterModel cluster, SiteName site, ServerVersion version) {
         List<ServerName> lost = ServerModel.names(
                 cluster.voters().stream().filter(v -> site.equals(v.site())).toList());
@@ -43,26 +43,26 @@ public record RecoveryReserves(
         return new RecoveryReserves(site, version, cluster.voters().size(), (int) arbiters, standIns, lost);
     }
 
-    /** The number of voters after the loss. */
-    int alive() {
+    /** Returns the number of voters after the loss. */
+    int survivors() {
         return members - lost.size();
     }
 
-    /** Returns whether the loss takes the quorum, and leaves voters that can get it back. */
+    /** Returns whether the quorum is lost, while voters survive from which it can be restored. */
     public boolean stopped() {
-        return alive() > 0 && alive() < Quorum.of(members);
+        return survivors() > 0 && survivors() < Quorum.of(members);
     }
 
-    /** How many further servers the technique takes after the loss. */
+    /** Returns how many standby servers a technique needs to restore the quorum. */
     public int further(Technique technique) {
-        return technique.serversNeeded(version, members, alive());
+        return technique.serversNeeded(version, members, survivors());
     }
 
-    boolean enough() {
-        return Arrays.stream(Technique.values()).anyMatch(this::enough);
+    boolean isSufficient() {
+        return Arrays.stream(Technique.values()).anyMatch(this::isSufficient);
     }
 
-    boolean enough(Technique technique) {
+    boolean isSufficient(Technique technique) {
         if (!technique.worksOn(version)) {
             return false;
         }
@@ -70,7 +70,7 @@ public record RecoveryReserves(
         return switch (technique) {
             case ARBITER, NEW_SERVERS -> arbiters >= needed;
             case STAND_INS -> standIns.size() >= needed;
-            case RESCUE -> alive() > 0;
+            case RESCUE -> survivors() > 0;
         };
     }
 
@@ -78,9 +78,9 @@ public record RecoveryReserves(
         return "arbiters in other sites: " + arbiters + ", stand-ins: " + standIns.size();
     }
 
-    /** The reserves that a technique needs on this version, to be declared before the site is lost. */
-    String needed(Technique technique) {
-        int needed = technique.serversNeeded(version, members, alive());
+    /** Describes the standbys to declare, before the site is lost, for a technique to work on this version. */
+    String describeMissing(Technique technique) {
+        int needed = technique.serversNeeded(version, members, survivors());
         List<ServerName> missing =
                 lost.stream().filter(n -> !standIns.contains(n)).toList();
         String elsewhere = " in a site other than " + Messages.of(site);

@@ -22,105 +22,117 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * Checks that every reference finds what it names. Nothing is reported where the schema refused the part that may
- * declare it.
- */
+/** Checks that every reference names something that is declared. */
 final class ReferenceRules implements Rule {
-    /** The names that a kind of reference may use. */
-    private record Known(String what, Collection<String> names, boolean unclear) {
-        /** Checks a name, and proposes only some of the known ones. */
-        void find(String name, Collection<String> proposed, Path at, Diagnostics found) {
-            if (unclear || name.isEmpty() || names.contains(name)) {
+    /**
+     * The names that one kind of reference may use.
+     *
+     * @param incomplete whether a schema error may hide a declaration; no reference is reported then
+     */
+    private record DeclaredNames(String kind, Collection<String> names, boolean incomplete) {
+        /** Reports an undeclared name, and suggests a replacement from {@code suggestions}. */
+        void checkReference(String name, Collection<String> suggestions, Path path, Diagnostics diagnostics) {
+            if (incomplete || name.isEmpty() || names.contains(name)) {
                 return;
             }
-            String declared = proposed.isEmpty()
+            String declared = suggestions.isEmpty()
                     ? "Declare it, or remove the reference."
-                    : "Declare it, or name one of " + Messages.all(proposed) + ".";
-            String fix = Nearest.to(name, proposed)
+                    : "Declare it, or name one of " + Messages.all(suggestions) + ".";
+            String remedy = Nearest.to(name, suggestions)
                     .map(n -> "Did you mean " + Messages.of(n) + "?")
                     .orElse(declared);
-            found.add(Code.TP105, at, """
+            diagnostics.add(Code.TP105, path, """
                     There is no %s `%s`.
 
-                    %s""", what, name, fix);
+                    %s""", kind, name, remedy);
         }
     }
 
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
-        Topology t = topology.source();
-        var sites = new Known(
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        Topology source = topology.source();
+        var sites = new DeclaredNames(
                 "site",
-                t.sites().stream().map(s -> s.name().text()).toList(),
+                source.sites().stream().map(s -> s.name().text()).toList(),
                 topology.membersUnclear(topology.backbone()));
-        var noSites = new Known("site of this cluster", List.of(), false);
-        var placements = new Known(
+        var noSites = new DeclaredNames("site of this cluster", List.of(), /* incomplete= */ false);
+        var placements = new DeclaredNames(
                 "placement",
-                t.placements().stream().map(p -> p.name().text()).distinct().toList(),
-                topology.doubts().aboutEntries(Path.ROOT.child("placements")));
-        var accounts = new ArrayList<Known>();
-        var users = new ArrayList<Known>();
-        for (ClusterModel c : topology.clusters()) {
-            // with an operator, accounts are in the resolver and are not known here
-            boolean unclear = c.access().operator() != null
-                    || topology.doubts().aboutEntries(c.base().child("accounts"));
-            List<AccountSpec> own = c.access().accounts();
-            Stream<UserSpec> ids = own.stream().flatMap(a -> a.users().stream());
-            accounts.add(
-                    new Known("account", own.stream().map(a -> a.name().text()).toList(), unclear));
-            users.add(new Known("user", ids.map(UserSpec::id).toList(), unclear));
+                source.placements().stream()
+                        .map(p -> p.name().text())
+                        .distinct()
+                        .toList(),
+                topology.doubts().affectsEntries(Path.ROOT.child("placements")));
+        var accounts = new ArrayList<DeclaredNames>();
+        var users = new ArrayList<DeclaredNames>();
+        for (ClusterModel cluster : topology.clusters()) {
+            // In operator mode the accounts are in the resolver, and unknown here.
+            boolean incomplete = cluster.access().operator() != null
+                    || topology.doubts().affectsEntries(cluster.settingsPath().child("accounts"));
+            List<AccountSpec> clusterAccounts = cluster.access().accounts();
+            Stream<UserSpec> clusterUsers = clusterAccounts.stream().flatMap(a -> a.users().stream());
+            accounts.add(new DeclaredNames(
+                    "account",
+                    clusterAccounts.stream().map(a -> a.name().text()).toList(),
+                    incomplete));
+            users.add(new DeclaredNames("user", clusterUsers.map(UserSpec::id).toList(), incomplete));
         }
-        found.document().texts((key, at, text) -> {
-            Known known = switch (key) {
-                case "account", "accounts" -> accounts.get(cluster(at));
-                case "no_auth_user" -> users.get(cluster(at));
-                case "site" -> cluster(at) == 0 ? sites : noSites;
+        diagnostics.document().texts((key, path, text) -> {
+            DeclaredNames known = switch (key) {
+                case "account", "accounts" -> accounts.get(clusterIndex(path));
+                case "no_auth_user" -> users.get(clusterIndex(path));
+                case "site" -> clusterIndex(path) == 0 ? sites : noSites;
                 case "sites", "preferred_site" -> sites;
                 case "placement", "fallbacks" -> placements;
                 default -> null;
             };
             if (known != null) {
-                known.find(text, known.names(), at, found);
+                known.checkReference(text, known.names(), path, diagnostics);
             }
         });
-        standIns(topology, found);
+        checkStandIns(topology, diagnostics);
     }
 
-    /** The cluster around a value: 0 for the backbone, then the leaf clusters. */
-    private static int cluster(Path at) {
-        List<String> way = at.segments();
-        return way.get(0).equals("leaf_clusters") ? Integer.parseInt(way.get(1)) + 1 : 0;
+    /** Returns the index in {@link ResolvedTopology#clusters} of the cluster that contains this path. */
+    private static int clusterIndex(Path path) {
+        List<String> segments = path.segments();
+        return segments.get(0).equals("leaf_clusters") ? Integer.parseInt(segments.get(1)) + 1 : 0;
     }
 
-    private static void standIns(ResolvedTopology topology, Diagnostics found) {
+    private static void checkStandIns(ResolvedTopology topology, Diagnostics diagnostics) {
         Map<String, ServerModel> servers = new LinkedHashMap<>();
         topology.backbone().servers().forEach(s -> servers.putIfAbsent(s.name().text(), s));
-        var without = new LinkedHashSet<>(servers.keySet());
-        // an arbiter that was at work when its site was lost counts like the servers
+        var withoutStandIn = new LinkedHashSet<>(servers.keySet());
+        // An arbiter can have a stand-in too: if it was running when its site was lost, it is a peer like any server.
         topology.backbone()
                 .reserves(Role.ARBITER)
                 .forEach(s -> servers.putIfAbsent(s.name().text(), s));
-        var known = new Known("server", servers.keySet(), topology.membersUnclear(topology.backbone()));
+        var known = new DeclaredNames("server", servers.keySet(), topology.membersUnclear(topology.backbone()));
         List<ServerModel> standIns = topology.backbone().reserves(Role.STAND_IN);
-        standIns.forEach(r -> without.remove(r.name().text()));
-        Map<String, Path> first = new HashMap<>();
-        for (ServerModel r : standIns) {
-            Path at = r.path().child("for");
-            known.find(r.name().text(), without, at, found);
-            Path before = first.putIfAbsent(r.name().text(), at);
-            if (before != null) {
-                found.add(Code.TP101, at, new Link(before, "the first one"), """
+        standIns.forEach(r -> withoutStandIn.remove(r.name().text()));
+        Map<String, Path> firstDeclarations = new HashMap<>();
+        for (ServerModel standIn : standIns) {
+            Path path = standIn.path().child("for");
+            known.checkReference(standIn.name().text(), withoutStandIn, path, diagnostics);
+            Path firstDeclaration = firstDeclarations.putIfAbsent(standIn.name().text(), path);
+            if (firstDeclaration != null) {
+                diagnostics.add(Code.TP101, path, new Link(firstDeclaration, "the first one"), """
                         Two stand-ins are declared for `%s`, but only one may ever run.
 
-                        Keep one of them.""", r.name());
+                        Keep one of them.""", standIn.name());
             }
-            ServerModel original = servers.get(r.name().text());
-            if (original != null && original.site() != null && original.site().equals(r.site())) {
-                found.add(Code.QM106, at, new Link(original.path(), "the server"), """
+            ServerModel original = servers.get(standIn.name().text());
+            if (original != null && original.site() != null && original.site().equals(standIn.site())) {
+                diagnostics.add(
+                        Code.QM106,
+                        path,
+                        new Link(original.path(), "the server"),
+                        """
                         The stand-in for `%s` is kept in the same site, `%s`, and is lost with it.
 
-                        Keep it in another site.""", r.name(), original.site());
+                        Keep it in another site.""",
+                        standIn.name(),
+                        original.site());
             }
         }
     }

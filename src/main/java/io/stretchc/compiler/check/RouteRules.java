@@ -10,59 +10,79 @@ import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 
 /**
- * Checks the number of routes, which decides more than the connections: an empty server expects a meta group as large
+ * Checks the number of routes, which also determines the first election. An empty server expects a meta group as large
  * as the number of its routes, its own included, plus the number of gateway addresses, and at least two (nats-server
- * 2.9 to 2.15). With too few, two parts of a new cluster could each elect a leader; with many gateway addresses, none
- * is elected before other clusters vote.
+ * 2.9 to 2.15). With too few routes, two parts of a new cluster could each elect a leader; with many gateway addresses,
+ * no leader is elected before other clusters vote.
  */
 final class RouteRules implements Rule {
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
             if (!topology.membersUnclear(cluster)) {
-                int addresses = gatewayAddresses(cluster);
-                int expected = Math.max(2, cluster.routes().size() + addresses);
-                twoLeaders(cluster, addresses, expected, found);
-                noLeader(cluster, addresses, expected, found);
+                int addresses = countGatewayAddresses(cluster);
+                int expectedPeers = Math.max(2, cluster.routes().size() + addresses);
+                checkSplitBrainAtFirstStart(cluster, addresses, expectedPeers, diagnostics);
+                checkFirstElectionPossible(cluster, addresses, expectedPeers, diagnostics);
             }
         }
     }
 
-    private static void twoLeaders(ClusterModel cluster, int addresses, int expected, Diagnostics found) {
+    private static void checkSplitBrainAtFirstStart(
+            ClusterModel cluster, int addresses, int expectedPeers, Diagnostics diagnostics) {
         int voters = cluster.voters().size();
-        int needed = votes(cluster, expected);
-        if (voters > 2 && 2 * needed <= voters) {
+        int votesNeeded = votesForFirstLeader(cluster, expectedPeers);
+        if (voters > 2 && 2 * votesNeeded <= voters) {
             String seeds = cluster.routes().size() + " seed routes"
                     + (addresses == 0 ? "" : " and " + addresses + " gateway addresses");
-            int first = Quorum.of(voters);
-            // with so many, the votes for a first leader are more than half of the voters
-            int safe = all(cluster) ? Quorum.of(voters) : voters / 2 * 2;
-            Path at = cluster.path().child("routes");
-            found.add(Code.NW103, at, """
+            int quorum = Quorum.of(voters);
+            // With this many routes, a first leader needs the votes of more than half of the voters.
+            int safeRoutes = needsAllVotes(cluster) ? Quorum.of(voters) : voters / 2 * 2;
+            Path path = cluster.path().child("routes");
+            diagnostics.add(
+                    Code.NW103,
+                    path,
+                    """
                     With %s, an empty server of `%s` expects a meta group of %s members, in which %s votes elect a
                     leader, so two parts of the %s servers could each elect one at the first start.
 
                     Start the first %s servers one site at a time, or use more seeds: %s routes are safe.
-                    """, seeds, cluster.name(), expected, needed, voters, first, safe);
+                    """,
+                    seeds,
+                    cluster.name(),
+                    expectedPeers,
+                    votesNeeded,
+                    voters,
+                    quorum,
+                    safeRoutes);
         }
     }
 
-    /** Reports that this cluster has fewer votes than the meta group that its empty servers expect needs. */
-    private static void noLeader(ClusterModel cluster, int addresses, int expected, Diagnostics found) {
+    /** Reports a cluster that has fewer voters than its empty servers need to elect a first leader. */
+    private static void checkFirstElectionPossible(
+            ClusterModel cluster, int addresses, int expectedPeers, Diagnostics diagnostics) {
         int voters = cluster.voters().size();
         int routes = cluster.routes().size();
-        // A server that has seen as many servers as it expects leaves out those without JetStream (2.9 to 2.15).
+        // Once a server has seen as many servers as it expects, it discounts those without JetStream (2.9 to 2.15).
         boolean corrected =
-                voters < cluster.servers().size() && cluster.servers().size() >= expected;
-        int needed = votes(cluster, corrected ? Math.max(2, voters) : expected);
-        if (addresses > 0 && voters > 0 && needed > voters) {
-            found.add(Code.NW108, Path.ROOT.child("gateway"), """
+                voters < cluster.servers().size() && cluster.servers().size() >= expectedPeers;
+        int votesNeeded = votesForFirstLeader(cluster, corrected ? Math.max(2, voters) : expectedPeers);
+        if (addresses > 0 && voters > 0 && votesNeeded > voters) {
+            diagnostics.add(
+                    Code.NW108,
+                    Path.ROOT.child("gateway"),
+                    """
                     With %s [route|routes] and %s gateway [address|addresses], an empty server of `%s` needs %s votes to
                     elect a first leader, but the cluster has %s [voter|voters]: JetStream does not work before servers
                     of other clusters vote too.
 
                     Start the clusters together, connected by their gateways, before any stream is created.
-                    """, routes, addresses, cluster.name(), needed, voters);
+                    """,
+                    routes,
+                    addresses,
+                    cluster.name(),
+                    votesNeeded,
+                    voters);
         }
     }
 
@@ -70,15 +90,15 @@ final class RouteRules implements Rule {
      * The number of votes for a first leader. Up to 2.11 more than half are enough; from 2.12.0 on the vote of an empty
      * server counts only when every one of the expected members has voted.
      */
-    private static int votes(ClusterModel cluster, int expected) {
-        return all(cluster) ? expected : Quorum.of(expected);
+    private static int votesForFirstLeader(ClusterModel cluster, int expectedPeers) {
+        return needsAllVotes(cluster) ? expectedPeers : Quorum.of(expectedPeers);
     }
 
-    private static boolean all(ClusterModel cluster) {
+    private static boolean needsAllVotes(ClusterModel cluster) {
         return cluster.version() != null && ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(cluster.version());
     }
 
-    private static int gatewayAddresses(ClusterModel cluster) {
+    private static int countGatewayAddresses(ClusterModel cluster) {
         GatewaySpec gateway = cluster.gateway();
         return gateway == null
                 ? 0

@@ -3,7 +3,7 @@ package io.stretchc.compiler.check;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.syntax.Diagnostics;
 
-/** A set of checks about one concern. It looks at the whole topology and reports its findings. */
+/** A group of related checks. It inspects the complete topology and adds its findings to the diagnostics. */
 interface Rule {
-    void check(ResolvedTopology topology, Diagnostics found);
+    void check(ResolvedTopology topology, Diagnostics diagnostics);
 }

@@ -11,11 +11,9 @@ import io.stretchc.language.syntax.SourceNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Optional;
 
-/** Runs all rules, and separates the findings that the author accepts. */
+/** Runs all rules, and separates the findings that the topology accepts from the others. */
 public final class RuleSet {
     private static final List<Rule> RULES = List.of(
             new NameRules(),
@@ -33,73 +31,82 @@ public final class RuleSet {
             new PlacementRules(),
             new StreamRules(),
             new SubjectRules(),
-            new RoomRules(),
+            new StorageRules(),
             new LimitRules(),
             new LameDuckRules(),
             MappingRules::check,
             new DurabilityRules());
+
+    /** The only invariant of {@code verify} that a topology can accept: that servers run the compiled configurations. */
+    private static final String RUNNING_CONFIGURATION_CODE = "IV108";
 
     private RuleSet() {}
 
     /**
      * The findings of the rules.
      *
-     * @param accepted findings that the topology accepts with a reason
+     * @param accepted the findings that the topology lists under {@code accept}
      */
-    public record Verdict(List<Diagnostic> diagnostics, List<Diagnostic> accepted) {}
+    public record Result(List<Diagnostic> diagnostics, List<Diagnostic> accepted) {}
 
     /** Runs every rule over a topology; {@code document} is its source. */
-    public static Verdict check(SourceDocument document, ResolvedTopology topology) {
+    public static Result check(SourceDocument document, ResolvedTopology topology) {
         if (!(document.root() instanceof SourceNode.Mapping)) {
-            return new Verdict(List.of(), List.of());
+            return new Result(List.of(), List.of());
         }
-        var found = new Diagnostics(document, topology.doubts()::exactly);
-        RULES.forEach(rule -> rule.check(topology, found));
-        var texts = new Diagnostics(document);
-        TextRules.check(document.root(), texts);
-        List<String> codes = topology.source().accepted();
-        Map<Boolean, List<Diagnostic>> byAcceptance = Stream.concat(texts.sorted().stream(), found.sorted().stream())
-                .collect(Collectors.partitioningBy(d -> d.severity() != Severity.ERROR
-                        && codes.contains(d.code().name())));
-        List<Diagnostic> accepted = byAcceptance.getOrDefault(true, List.of());
-        var kept = new ArrayList<>(byAcceptance.getOrDefault(false, List.of()));
-        var about = new Diagnostics(document);
-        unfounded(topology, accepted, about);
-        kept.addAll(about.sorted());
-        return new Verdict(kept, accepted);
+        // Rules do not report on a value that already has a schema error; the checks of raw text always do.
+        var ruleFindings = new Diagnostics(document, topology.doubts()::hasErrorAt);
+        RULES.forEach(rule -> rule.check(topology, ruleFindings));
+        var textFindings = new Diagnostics(document);
+        TextRules.check(document.root(), textFindings);
+
+        var findings = new ArrayList<>(textFindings.sorted());
+        findings.addAll(ruleFindings.sorted());
+        var reported = new ArrayList<Diagnostic>();
+        var accepted = new ArrayList<Diagnostic>();
+        for (Diagnostic finding : findings) {
+            if (finding.severity() != Severity.ERROR
+                    && topology.source().accepted().contains(finding.code().name())) {
+                accepted.add(finding);
+            } else {
+                reported.add(finding);
+            }
+        }
+
+        var acceptListFindings = new Diagnostics(document);
+        checkAcceptList(topology, accepted, acceptListFindings);
+        reported.addAll(acceptListFindings.sorted());
+        return new Result(reported, accepted);
     }
 
-    /** The only invariant of {@code verify} that can be accepted: that servers run the compiled configurations. */
-    private static final String RUNNING = "IV108";
-
-    private static void unfounded(ResolvedTopology topology, List<Diagnostic> accepted, Diagnostics found) {
+    /** Reports the entries of {@code accept} that have no effect. */
+    private static void checkAcceptList(ResolvedTopology topology, List<Diagnostic> accepted, Diagnostics diagnostics) {
         Path.ROOT.child("accept").each(topology.source().accepted(), (name, entry) -> {
-            Path at = entry.child("code");
+            Path path = entry.child("code");
             boolean used = accepted.stream().anyMatch(d -> d.code().name().equals(name));
             if (used
-                    || name.equals(RUNNING)
+                    || name.equals(RUNNING_CONFIGURATION_CODE)
                     || name.isEmpty()
-                    || topology.doubts().exactly(at)) {
+                    || topology.doubts().hasErrorAt(path)) {
                 return;
             }
-            Severity severity = Arrays.stream(Code.values())
-                    .filter(c -> c.name().equals(name))
-                    .map(Code::severity)
-                    .findFirst()
-                    .orElse(null);
-            if (severity == null
-                    || severity == Severity.ERROR
-                    || topology.doubts().none()) {
-                String why = severity == null
-                        ? " is not a known code."
-                        : severity == Severity.ERROR
-                                ? " is an error, and errors cannot be accepted."
-                                : " does not occur.";
-                found.add(Code.TP111, at, """
-                        The accepted finding `%s`%s
+            explainUnusedCode(name, topology).ifPresent(reason -> diagnostics.add(Code.TP111, path, """
+    The accepted finding `%s`%s
 
-                        Remove it from `accept`.""", name, why);
-            }
+    Remove it from `accept`.""", name, reason));
         });
+    }
+
+    /** Returns empty if the finding may only be hidden by a schema error. */
+    private static Optional<String> explainUnusedCode(String name, ResolvedTopology topology) {
+        Optional<Code> code =
+                Arrays.stream(Code.values()).filter(c -> c.name().equals(name)).findFirst();
+        if (code.isEmpty()) {
+            return Optional.of(" is not a known code.");
+        }
+        if (code.get().severity() == Severity.ERROR) {
+            return Optional.of(" is an error, and errors cannot be accepted.");
+        }
+        return topology.doubts().isEmpty() ? Optional.of(" does not occur.") : Optional.empty();
     }
 }

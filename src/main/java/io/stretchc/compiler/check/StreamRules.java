@@ -13,69 +13,83 @@ import io.stretchc.language.topology.StreamSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks for stream settings that nats-server refuses together. */
+/** Checks for combinations of stream settings that nats-server rejects or that lose messages. */
 final class StreamRules implements Rule {
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         List<StreamSpec> streams = topology.source().streams();
-        Path.ROOT.child("streams").each(streams, (stream, at) -> {
-            var c = stream.config();
+        Path.ROOT.child("streams").each(streams, (stream, path) -> {
+            var config = stream.config();
             if (stream.account().equals(AccountName.GLOBAL)) {
-                global(topology.source().access(), at.child("account"), found);
+                checkGlobalAccountHasJetStream(topology.source().access(), path.child("account"), diagnostics);
             }
             String name = Messages.of(stream.name());
-            boolean mirror = c.mirror() != null;
-            String copy = "mirror " + name;
-            against(mirror && !c.subjects().isEmpty(), at.child("subjects"), copy, "subjects of its own", found);
-            against(mirror && !c.sources().isEmpty(), at.child("sources"), copy, "sources", found);
-            against(mirror && c.firstSeq() != null, at.child("first_seq"), copy, "a first sequence", found);
-            Long most = c.maxMsgsPerSubject();
-            if (c.discardNewPerSubject() && !(c.discard().equals("new") && most != null && most > 0)) {
-                found.add(Code.ST101, at.child("discard_new_per_subject"), """
+            if (config.mirror() != null) {
+                checkMirror(config, name, path, diagnostics);
+            }
+            Long maxPerSubject = config.maxMsgsPerSubject();
+            if (config.discardNewPerSubject()
+                    && !(config.discard().equals("new") && maxPerSubject != null && maxPerSubject > 0)) {
+                diagnostics.add(Code.ST101, path.child("discard_new_per_subject"), """
                         The stream %s sets `discard_new_per_subject` without `discard: new` and a limit per subject.
 
                         Add `discard: new` and `max_msgs_per_subject`.""", name);
             }
-            if (c.mirror() != null) {
-                origin(c.mirror(), at.child("mirror"), found);
+            if (config.mirror() != null) {
+                checkOrigin(config.mirror(), path.child("mirror"), diagnostics);
             }
-            at.child("sources").each(c.sources(), (source, sourceAt) -> origin(source, sourceAt, found));
-            duplicates(c, name, at, found);
-            bucket(stream, at, found);
-            queue(stream, streams, at, found);
-            String keeps = "stream " + name + " with `deny_purge`";
-            against(c.allowRollup() && c.denyPurge(), at.child("allow_rollup"), keeps, "rollups", found);
+            path.child("sources")
+                    .each(config.sources(), (source, sourcePath) -> checkOrigin(source, sourcePath, diagnostics));
+            checkDuplicateWindow(config, name, path, diagnostics);
+            checkBucketSubjects(stream, path, diagnostics);
+            checkMirroredWorkQueue(stream, streams, path, diagnostics);
+            if (config.allowRollup() && config.denyPurge()) {
+                reportConflict(
+                        path.child("allow_rollup"), "stream " + name + " with `deny_purge`", "rollups", diagnostics);
+            }
         });
     }
 
-    private static void origin(StreamSpec.Origin origin, Path at, Diagnostics found) {
-        String who = "origin " + Messages.of(origin.name());
-        against(
-                origin.filterSubject() != null && origin.hasSubjectTransforms(),
-                at.child("subject_transforms"),
-                who,
-                "both `filter_subject` and `subject_transforms`",
-                found);
-        against(
-                origin.domain() != null && origin.external() != null,
-                at.child("external"),
-                who,
-                "both `domain` and `external`",
-                found);
+    private static void checkMirror(StreamSpec.Config config, String name, Path path, Diagnostics diagnostics) {
+        String subject = "mirror " + name;
+        if (!config.subjects().isEmpty()) {
+            reportConflict(path.child("subjects"), subject, "subjects of its own", diagnostics);
+        }
+        if (!config.sources().isEmpty()) {
+            reportConflict(path.child("sources"), subject, "sources", diagnostics);
+        }
+        if (config.firstSeq() != null) {
+            reportConflict(path.child("first_seq"), subject, "a first sequence", diagnostics);
+        }
     }
 
-    /** A work queue deletes what a mirror has read, as if a worker had (2.10.27, 2.15.3). */
-    private static void queue(StreamSpec stream, List<StreamSpec> streams, Path at, Diagnostics found) {
+    private static void checkOrigin(StreamSpec.Origin origin, Path path, Diagnostics diagnostics) {
+        String subject = "origin " + Messages.of(origin.name());
+        if (origin.filterSubject() != null && origin.hasSubjectTransforms()) {
+            reportConflict(
+                    path.child("subject_transforms"),
+                    subject,
+                    "both `filter_subject` and `subject_transforms`",
+                    diagnostics);
+        }
+        if (origin.domain() != null && origin.external() != null) {
+            reportConflict(path.child("external"), subject, "both `domain` and `external`", diagnostics);
+        }
+    }
+
+    /** A work queue deletes the messages that a mirror has read, as if a worker had consumed them (2.10.27, 2.15.3). */
+    private static void checkMirroredWorkQueue(
+            StreamSpec stream, List<StreamSpec> streams, Path path, Diagnostics diagnostics) {
         StreamSpec.Origin mirrored = stream.config().mirror();
         if (mirrored == null || mirrored.domain() != null || mirrored.external() != null) {
             return;
         }
-        boolean queue = streams.stream()
+        boolean mirrorsWorkQueue = streams.stream()
                 .anyMatch(s -> s.account().equals(stream.account())
                         && s.name().text().equals(mirrored.name())
                         && s.config().retention().equals("workqueue"));
-        if (queue) {
-            found.add(Code.ST109, at.child("mirror"), """
+        if (mirrorsWorkQueue) {
+            diagnostics.add(Code.ST109, path.child("mirror"), """
                     The stream `%s` mirrors the work queue `%s`, and takes messages away from its workers.
 
                     Keep the messages in a stream with `retention: limits`, let the work queue source that one, and
@@ -83,14 +97,19 @@ final class StreamRules implements Rule {
         }
     }
 
-    /** Checks the subjects of a stream that has the name of a bucket, by which clients find it. */
-    private static void bucket(StreamSpec stream, Path at, Diagnostics found) {
+    /**
+     * Clients find a key-value or object bucket by its stream name, so such a stream needs the subjects of a bucket.
+     */
+    private static void checkBucketSubjects(StreamSpec stream, Path path, Diagnostics diagnostics) {
         String name = stream.name().text();
-        StreamSpec.Config c = stream.config();
-        stream.name().bucket().stream().limit(c.origins().isEmpty() ? 1 : 0).forEach(subject -> {
-            if (!c.subjects().contains(subject)) {
+        StreamSpec.Config config = stream.config();
+        if (!config.origins().isEmpty()) {
+            return;
+        }
+        stream.name().bucket().stream().findFirst().ifPresent(subject -> {
+            if (!config.subjects().contains(subject)) {
                 String key = (name.startsWith("KV_") ? "kv: " : "object: ") + name.substring(name.indexOf('_') + 1);
-                found.add(Code.ST106, at.child("name"), """
+                diagnostics.add(Code.ST106, path.child("name"), """
                         The stream `%s` has the name of a bucket, but not its subject `%s`.
 
                         Write `%s` instead of `name`, or rename the stream.
@@ -100,41 +119,48 @@ final class StreamRules implements Rule {
     }
 
     /**
-     * Checks that the global account has JetStream: nats-server gives it to that account only if there is no other one
-     * but the system account (seen on 2.9.25, 2.10.27 and 2.15.3).
+     * nats-server enables JetStream for the global account only if there is no other account besides the system account
+     * (seen on 2.9.25, 2.10.27 and 2.15.3).
      */
-    private static void global(Access access, Path at, Diagnostics found) {
+    private static void checkGlobalAccountHasJetStream(Access access, Path path, Diagnostics diagnostics) {
         access.accounts().stream()
                 .filter(a -> !a.system() && !a.global())
                 .findFirst()
-                .ifPresent(other -> found.add(Code.AC109, at, """
+                .ifPresent(other -> diagnostics.add(Code.AC109, path, """
                         The global account `$G` has no JetStream, since there is the account `%s` too.
 
                         Put the stream into an account of its own.""", other.name()));
     }
 
     /**
-     * Checks the duplicate window. nats-server refuses with "duplicates window can not be larger then max age" (2.9 to
-     * 2.15); an age of zero is no limit.
+     * nats-server rejects a window above {@code max_age} with "duplicates window can not be larger then max age" (2.9
+     * to 2.15). An age of zero means no limit.
      */
-    private static void duplicates(StreamSpec.Config c, String name, Path at, Diagnostics found) {
-        Optional<Age> window = Optional.ofNullable(c.duplicateWindow()).flatMap(Age::parse);
-        Optional<Age> age = Optional.ofNullable(c.maxAge()).flatMap(Age::parse).filter(a -> !a.none());
+    private static void checkDuplicateWindow(
+            StreamSpec.Config config, String name, Path path, Diagnostics diagnostics) {
+        Optional<Age> window = Optional.ofNullable(config.duplicateWindow()).flatMap(Age::parse);
+        Optional<Age> age =
+                Optional.ofNullable(config.maxAge()).flatMap(Age::parse).filter(a -> !a.none());
         if (window.isPresent() && age.isPresent() && window.get().compareTo(age.get()) > 0) {
-            var limit = new Link(at.child("max_age"), "the age");
-            found.add(Code.ST101, at.child("duplicate_window"), limit, """
+            var link = new Link(path.child("max_age"), "the age");
+            diagnostics.add(
+                    Code.ST101,
+                    path.child("duplicate_window"),
+                    link,
+                    """
                     The stream %s remembers message ids for `%s`, which is longer than `max_age` keeps messages, `%s`.
 
-                    Make `duplicate_window` at most as long as `max_age`.""", name, c.duplicateWindow(), c.maxAge());
+                    Make `duplicate_window` at most as long as `max_age`.""",
+                    name,
+                    config.duplicateWindow(),
+                    config.maxAge());
         }
     }
 
-    private static void against(boolean given, Path at, String who, String what, Diagnostics found) {
-        if (given) {
-            found.add(Code.ST101, at, """
-                    The %s cannot have %s.
+    private static void reportConflict(Path path, String subject, String setting, Diagnostics diagnostics) {
+        diagnostics.add(Code.ST101, path, """
+    The %s cannot have %s.
 
-                    Remove one of the two.""", who, what);
-        }
+    Remove one of the two.""", subject, setting);
     }
 }

@@ -12,82 +12,85 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Checks subjects: each must be well formed, and taken by one stream of an account only. */
+/** Checks that subjects are well formed, and that no two streams of an account have overlapping subjects. */
 final class SubjectRules implements Rule {
-    private static final List<String> SERVER = List.of("$JS", "$JSC", "$NRG", "$SYS");
+    private static final List<String> SERVER_PREFIXES = List.of("$JS", "$JSC", "$NRG", "$SYS");
 
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
-        wellFormed(found);
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        checkSyntax(diagnostics);
         List<StreamSpec> streams = topology.source().streams();
-        Map<AccountName, SubjectTrie<Path>> taken = new HashMap<>();
-        Path.ROOT.child("streams").each(streams, (s, at) -> {
-            var trie = taken.computeIfAbsent(s.account(), a -> new SubjectTrie<>());
-            if (s.config().subjects().isEmpty()
-                    && s.config().mirror() == null
-                    && s.config().sources().isEmpty()) {
-                take(s, s.name().text(), at.child("name"), trie, found);
+        Map<AccountName, SubjectTrie<Path>> claimed = new HashMap<>();
+        Path.ROOT.child("streams").each(streams, (stream, path) -> {
+            var trie = claimed.computeIfAbsent(stream.account(), a -> new SubjectTrie<>());
+            if (stream.config().subjects().isEmpty()
+                    && stream.config().mirror() == null
+                    && stream.config().sources().isEmpty()) {
+                claimSubject(stream, stream.name().text(), path.child("name"), trie, diagnostics);
             }
-            at.child("subjects").each(s.config().subjects(), (subject, where) -> {
-                if (legal(subject)) {
-                    ofTheServer(s, subject, where, found);
-                    take(s, subject, where, trie, found);
+            path.child("subjects").each(stream.config().subjects(), (subject, subjectPath) -> {
+                if (isValidSubject(subject)) {
+                    checkServerSubjects(stream, subject, subjectPath, diagnostics);
+                    claimSubject(stream, subject, subjectPath, trie, diagnostics);
                 }
             });
         });
     }
 
     /**
-     * Reports subjects that nats-server allows only to streams that acknowledge nothing or have one replica (2.10 to
-     * 2.15).
+     * Reports subjects that nats-server allows only for streams with {@code no_ack} or with one replica (2.10 to 2.15).
      */
-    private static void ofTheServer(StreamSpec s, String subject, Path at, Diagnostics found) {
-        if (!s.config().noAck() && meetsServerSubjects(subject)) {
-            found.add(Code.ST102, at, """
+    private static void checkServerSubjects(StreamSpec stream, String subject, Path path, Diagnostics diagnostics) {
+        if (!stream.config().noAck() && overlapsServerSubjects(subject)) {
+            diagnostics.add(
+                    Code.ST102, path, """
                     The subject `%s` of stream `%s` includes the server's own subjects, such as %s.
 
                     Narrow the subject; of the server's own subjects, only `$JS.EVENT.>` and `$SYS.ACCOUNT.>` can be
                     stored. A stream with `no_ack: true` may store all.
-                    """, subject, s.name(), subject.startsWith("$SYS") ? "`$SYS.>`" : "`$JS.>`");
-        } else if (subject.equals(">") && s.replicas() != 1) {
-            found.add(Code.ST102, at, """
+                    """, subject, stream.name(), subject.startsWith("$SYS") ? "`$SYS.>`" : "`$JS.>`");
+        } else if (subject.equals(">") && stream.replicas() != 1) {
+            diagnostics.add(Code.ST102, path, """
                     The stream `%s` stores all subjects with %s replicas, but nats-server allows one.
 
-                    Narrow the subject, or use one replica.""", s.name(), s.replicas());
+                    Narrow the subject, or use one replica.""", stream.name(), stream.replicas());
         }
     }
 
-    static boolean meetsServerSubjects(String subject) {
+    static boolean overlapsServerSubjects(String subject) {
         String[] tokens = subject.split("\\.", -1);
-        boolean anyFirst = tokens[0].equals("*") && tokens.length > 1;
-        boolean own = SERVER.contains(tokens[0]) && tokens.length > 1;
-        boolean granted = subject.startsWith("$JS.EVENT.") || subject.startsWith("$SYS.ACCOUNT.");
-        return subject.equals(">") || anyFirst || (own && !granted);
+        boolean startsWithWildcard = tokens[0].equals("*") && tokens.length > 1;
+        boolean hasServerPrefix = SERVER_PREFIXES.contains(tokens[0]) && tokens.length > 1;
+        boolean storable = subject.startsWith("$JS.EVENT.") || subject.startsWith("$SYS.ACCOUNT.");
+        return subject.equals(">") || startsWithWildcard || (hasServerPrefix && !storable);
     }
 
-    private static void take(StreamSpec s, String subject, Path at, SubjectTrie<Path> taken, Diagnostics found) {
-        Path other = taken.overlapping(subject);
+    private static void claimSubject(
+            StreamSpec stream, String subject, Path path, SubjectTrie<Path> claimed, Diagnostics diagnostics) {
+        Path other = claimed.findOverlap(subject);
         if (other != null) {
-            found.add(Code.ST103, at, new Link(other, "taken here"), """
+            diagnostics.add(
+                    Code.ST103, path, new Link(other, "taken here"), """
                     The subject `%s` of stream `%s` overlaps with one that is already taken in account `%s`.
 
-                    Make the subjects distinct, or use a source instead.""", subject, s.name(), s.account());
+                    Make the subjects distinct, or use a source instead.""", subject, stream.name(), stream.account());
             return;
         }
-        taken.add(subject, at);
+        claimed.add(subject, path);
     }
 
-    /** White space of any script: in permissions, nats-server takes the text after it for a queue (2.9 to 2.15). */
-    private static boolean blank(int c) {
-        return c <= ' ' || c == 0x85 || Character.isSpaceChar(c);
+    /** Includes Unicode spaces: in permissions, nats-server reads the text after one as a queue group (2.9 to 2.15). */
+    private static boolean isWhitespace(int codePoint) {
+        return codePoint <= ' ' || codePoint == 0x85 || Character.isSpaceChar(codePoint);
     }
 
-    static boolean legal(String subject) {
+    static boolean isValidSubject(String subject) {
         String[] tokens = subject.split("\\.", -1);
         for (int i = 0; i < tokens.length; i++) {
-            String t = tokens[i];
-            boolean plain = !t.isEmpty() && t.codePoints().noneMatch(SubjectRules::blank);
-            if (t.equals(">") ? i < tokens.length - 1 : !plain) {
+            String token = tokens[i];
+            boolean validToken = !token.isEmpty() && token.codePoints().noneMatch(SubjectRules::isWhitespace);
+            boolean misplacedFullWildcard = token.equals(">") && i < tokens.length - 1;
+            if (misplacedFullWildcard || !validToken) {
                 return false;
             }
         }
@@ -95,18 +98,23 @@ final class SubjectRules implements Rule {
     }
 
     /**
-     * Checks that subjects are well formed: nats-server refuses streams with others, and does not start with others in
-     * permissions, exports and imports (2.9 to 2.15). A subscription may be allowed or denied together with its queue, as {@code
-     * "jobs.* workers"}.
+     * Checks the syntax of all subjects. nats-server rejects a stream with an invalid subject, and does not start with
+     * one in permissions, exports or imports (2.9 to 2.15).
      */
-    private static void wellFormed(Diagnostics found) {
-        found.document().texts((key, at, text) -> {
+    private static void checkSyntax(Diagnostics diagnostics) {
+        diagnostics.document().texts((key, path, text) -> {
             switch (key) {
-                case "allow", "deny" -> subject(text, at.segments().contains("subscribe"), at, found);
-                case "stream", "service", "subjects" -> subject(text, false, at, found);
+                case "allow", "deny" -> {
+                    if (path.segments().contains("subscribe")) {
+                        checkSubscription(text, path, diagnostics);
+                    } else {
+                        checkSubject(text, path, diagnostics);
+                    }
+                }
+                case "stream", "service", "subjects" -> checkSubject(text, path, diagnostics);
                 case "to" -> {
-                    if (at.segments().contains("imports")) {
-                        subject(text, false, at, found);
+                    if (path.segments().contains("imports")) {
+                        checkSubject(text, path, diagnostics);
                     }
                 }
                 default -> {}
@@ -114,14 +122,25 @@ final class SubjectRules implements Rule {
         });
     }
 
-    private static void subject(String subject, boolean queue, Path at, Diagnostics found) {
-        String[] parts = subject.split(" ", -1);
-        if (parts.length > (queue ? 2 : 1) || !Stream.of(parts).allMatch(SubjectRules::legal)) {
-            found.add(Code.ST102, at, """
-                    The subject `%s` is not valid.
-
-                    Join tokens with dots, without spaces; `*` is a whole token and `>` is the last token.%s
-                    """, subject, queue ? " A queue may follow after one space." : "");
+    private static void checkSubject(String subject, Path path, Diagnostics diagnostics) {
+        if (!isValidSubject(subject)) {
+            reportInvalid(subject, "", path, diagnostics);
         }
+    }
+
+    /** A subscribe permission may name a queue group after the subject, as in {@code "jobs.* workers"}. */
+    private static void checkSubscription(String subscription, Path path, Diagnostics diagnostics) {
+        String[] parts = subscription.split(" ", -1);
+        if (parts.length > 2 || !Stream.of(parts).allMatch(SubjectRules::isValidSubject)) {
+            reportInvalid(subscription, " A queue may follow after one space.", path, diagnostics);
+        }
+    }
+
+    private static void reportInvalid(String subject, String hint, Path path, Diagnostics diagnostics) {
+        diagnostics.add(Code.ST102, path, """
+    The subject `%s` is not valid.
+
+    Join tokens with dots, without spaces; `*` is a whole token and `>` is the last token.%s
+    """, subject, hint);
     }
 }

@@ -6,51 +6,49 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Subjects by token, to find overlapping subjects without comparing all pairs. */
+/** A tree of subjects by token, which finds overlapping subjects without comparing all pairs. */
 final class SubjectTrie<T> {
-    private final Map<String, SubjectTrie<T>> next = new LinkedHashMap<>();
-    private @Nullable T here;
+    private final Map<String, SubjectTrie<T>> children = new LinkedHashMap<>();
+    private @Nullable T value;
 
     void add(String subject, T value) {
         SubjectTrie<T> node = this;
         for (String token : subject.split("\\.", -1)) {
-            node = node.next.computeIfAbsent(token, t -> new SubjectTrie<>());
+            node = node.children.computeIfAbsent(token, t -> new SubjectTrie<>());
         }
-        node.here = value;
+        node.value = value;
     }
 
-    /**
-     * The value of a subject that overlaps with the given one, so that one message could match both; null if there is
-     * none.
-     */
+    /** Returns the value of a stored subject that can match the same message as this one, or null if there is none. */
     @Nullable
-    T overlapping(String subject) {
+    T findOverlap(String subject) {
         return find(subject.split("\\.", -1), 0);
     }
 
-    private @Nullable T find(String[] tokens, int i) {
-        if (i == tokens.length) {
-            return here;
+    private @Nullable T find(String[] tokens, int index) {
+        if (index == tokens.length) {
+            return value;
         }
-        SubjectTrie<T> rest = next.get(">");
-        if (rest != null) {
-            return rest.here;
+        SubjectTrie<T> fullWildcard = children.get(">");
+        if (fullWildcard != null) {
+            return fullWildcard.value;
         }
-        if (tokens[i].equals(">")) {
-            return any();
+        if (tokens[index].equals(">")) {
+            return findAnyBelow();
         }
-        Stream<SubjectTrie<T>> alike = tokens[i].equals("*")
-                ? next.values().stream()
-                : Stream.of(tokens[i], "*").flatMap(t -> Stream.ofNullable(next.get(t)));
-        return alike.map(child -> child.find(tokens, i + 1))
+        Stream<SubjectTrie<T>> matchingChildren = tokens[index].equals("*")
+                ? children.values().stream()
+                : Stream.of(tokens[index], "*").flatMap(t -> Stream.ofNullable(children.get(t)));
+        return matchingChildren
+                .map(child -> child.find(tokens, index + 1))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
     }
 
-    private @Nullable T any() {
-        return next.values().stream()
-                .map(child -> child.here != null ? child.here : child.any())
+    private @Nullable T findAnyBelow() {
+        return children.values().stream()
+                .map(child -> child.value != null ? child.value : child.findAnyBelow())
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);

@@ -11,55 +11,58 @@ import io.stretchc.language.syntax.SourceNode.Sequence;
 import java.util.List;
 
 /**
- * Checks every text of the topology, whatever it is for: no characters that a configuration cannot hold, and no
- * secrets. Walks the source tree, so that no field can be forgotten.
+ * Checks that no string of the topology contains a secret, or a character that a configuration cannot hold. It walks
+ * the source tree, so that no field can be missed.
  */
 final class TextRules {
-    private static final List<String> FREE = List.of("description", "metadata", "reason");
+    /** Keys whose values may contain control characters, such as line breaks. */
+    private static final List<String> FREE_TEXT_KEYS = List.of("description", "metadata", "reason");
 
     private TextRules() {}
 
-    static void check(SourceNode root, Diagnostics found) {
-        walk(root, Path.ROOT, found);
+    static void check(SourceNode root, Diagnostics diagnostics) {
+        walk(root, Path.ROOT, diagnostics);
     }
 
-    private static void walk(SourceNode node, Path at, Diagnostics found) {
+    private static void walk(SourceNode node, Path path, Diagnostics diagnostics) {
         if (node instanceof Mapping mapping) {
-            for (var e : mapping.entries()) {
-                Path child = at.child(e.key().text());
-                character(e.key().text(), child.key(), found);
-                walk(e.value(), child, found);
+            for (var entry : mapping.entries()) {
+                Path child = path.child(entry.key().text());
+                checkCharacters(entry.key().text(), child.key(), diagnostics);
+                walk(entry.value(), child, diagnostics);
             }
         } else if (node instanceof Sequence sequence) {
-            at.each(sequence.items(), (item, itemAt) -> walk(item, itemAt, found));
+            path.each(sequence.items(), (item, itemPath) -> walk(item, itemPath, diagnostics));
         } else if (node instanceof Scalar scalar) {
-            text(scalar.text(), at, found);
+            checkValue(scalar.text(), path, diagnostics);
         }
     }
 
-    private static void text(String text, Path at, Diagnostics found) {
-        boolean free = FREE.contains(at.segment())
-                || (at.parent() != null && FREE.contains(at.parent().segment()));
-        if (!free) {
-            character(text, at, found);
+    private static void checkValue(String text, Path path, Diagnostics diagnostics) {
+        boolean isFreeText = FREE_TEXT_KEYS.contains(path.segment())
+                || (path.parent() != null
+                        && FREE_TEXT_KEYS.contains(path.parent().segment()));
+        if (!isFreeText) {
+            checkCharacters(text, path, diagnostics);
         }
         if (Secrets.looksSecret(text)) {
-            found.add(Code.AC105, at, """
+            diagnostics.add(Code.AC105, path, """
                     A secret appears in plain text in `%s`.
 
                     Name the file or environment variable that holds it; for an nkey, give its public key.
-                    """, named(at));
+                    """, displayKey(path));
         }
-        // the path of a file that the configuration includes: an operator, a password or a seed
-        boolean included = !free && at.toString().matches(".*/(include|password/file|remotes/\\d+/nkey_file)");
-        if (included && (text.contains("\"") || text.contains("'"))) {
-            found.add(Code.TP109, at, """
+        // The configuration includes the files of an operator, a password and an nkey seed.
+        boolean isIncludePath =
+                !isFreeText && path.toString().matches(".*/(include|password/file|remotes/\\d+/nkey_file)");
+        if (isIncludePath && (text.contains("\"") || text.contains("'"))) {
+            diagnostics.add(Code.TP109, path, """
                     The path `%s` contains a quote, which an include of nats-server cannot hold.
 
                     Rename the file.""", text);
         }
-        if (included && text.startsWith("/")) {
-            found.add(Code.TP109, at, """
+        if (isIncludePath && text.startsWith("/")) {
+            diagnostics.add(Code.TP109, path, """
                     The path `%s` is absolute, but nats-server takes the path of an include as relative to the including
                     file.
 
@@ -67,24 +70,26 @@ final class TextRules {
         }
     }
 
-    private static void character(String text, Path at, Diagnostics found) {
+    private static void checkCharacters(String text, Path path, Diagnostics diagnostics) {
         for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
-            int c = text.codePointAt(i);
-            boolean half = Character.getType(c) == Character.SURROGATE;
-            if (Character.isISOControl(c) || half || c == 0xFFFE || c == 0xFFFF) {
-                String what = (half ? "half" : "control") + " character U+%04X".formatted(c);
-                found.add(Code.TP109, at, """
+            int codePoint = text.codePointAt(i);
+            boolean isSurrogate = Character.getType(codePoint) == Character.SURROGATE;
+            if (Character.isISOControl(codePoint) || isSurrogate || codePoint == 0xFFFE || codePoint == 0xFFFF) {
+                String description = (isSurrogate ? "half" : "control") + " character U+%04X".formatted(codePoint);
+                diagnostics.add(Code.TP109, path, """
                         The text of `%s` contains the %s at position %s.
 
-                        Remove the character.""", named(at), what, i + 1);
+                        Remove the character.""", displayKey(path), description, i + 1);
                 return;
             }
         }
     }
 
-    /** The key of a value; for an entry of a list, the key of the list with the index. */
-    private static String named(Path at) {
-        Path list = at.parent();
-        return list != null && at.segment().matches("[0-9]+") ? named(list) + "[" + at.segment() + "]" : at.segment();
+    /** Returns the key of a value; for a list item, the key of the list with the index. */
+    private static String displayKey(Path path) {
+        Path list = path.parent();
+        return list != null && path.segment().matches("[0-9]+")
+                ? displayKey(list) + "[" + path.segment() + "]"
+                : path.segment();
     }
 }

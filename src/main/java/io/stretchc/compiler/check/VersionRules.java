@@ -16,89 +16,106 @@ import io.stretchc.release.ServerFact;
 /** Checks settings against the declared nats-server version. */
 final class VersionRules implements Rule {
     @Override
-    public void check(ResolvedTopology topology, Diagnostics found) {
-        Topology t = topology.source();
-        ServerVersion version = t.cluster().version();
-        Path at = Path.ROOT.child("cluster").child("server_version");
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        Topology source = topology.source();
+        ServerVersion version = source.cluster().version();
+        Path path = Path.ROOT.child("cluster").child("server_version");
         if (version == null) {
             return;
         }
-        boolean old = !ServerFact.SUPPORTED.isTrueFor(version);
-        if (old || version.major() != 2) {
-            String why = old ? "older than " + ServerFact.SUPPORTED.since() : "of another major version";
-            String fix = old ? "Upgrade the servers" : "Run nats-server 2";
-            found.add(Code.TP106, at, """
+        boolean tooOld = !ServerFact.SUPPORTED.isTrueFor(version);
+        if (tooOld || version.major() != 2) {
+            String cause = tooOld ? "older than " + ServerFact.SUPPORTED.since() : "of another major version";
+            String remedy = tooOld ? "Upgrade the servers" : "Run nats-server 2";
+            diagnostics.add(Code.TP106, path, """
                     nats-server %s is not supported: it is %s, and its behaviour when a site is lost is unknown.
 
-                    %s, or declare the version that is really running.""", version, why, fix);
+                    %s, or declare the version that is really running.""", version, cause, remedy);
             return;
         }
         KnownReleases.standsFor(version)
-                .ifPresent(known -> found.add(Code.TP112, at, """
+                .ifPresent(known -> diagnostics.add(Code.TP112, path, """
                         nats-server %s is not known yet; plans treat it as %s, the newest known release before it.
 
                         Rehearse the recovery on %s before you rely on it, or stay with %s.
                         """, version, known, version, known));
         if (KnownReleases.skips(version)) {
-            found.add(Code.TP113, at, """
+            diagnostics.add(Code.TP113, path, """
                     nats-server %s was never released; the releases next to it are %s.
 
                     Declare the version that is really running; `nats server list` shows it.
                     """, version, KnownReleases.nextTo(version));
         }
-        var gate = new Gate(version, found);
-        found.document().texts((key, where, text) -> {
-            switch (key) {
-                case "sync_interval" -> gate.needs(true, ServerFact.SYNC_INTERVAL, where);
-                case "handshake_first" -> gate.needs(text.equals("true"), ServerFact.HANDSHAKE_FIRST, where);
-                case "nkey_file" ->
-                    gate.needs(where.segments().contains("remotes"), ServerFact.LEAF_REMOTE_NKEY, where);
-                case "tags" -> {
-                    boolean excluding = text.startsWith("!") && where.segments().contains("placements");
-                    gate.needs(excluding, ServerFact.EXCLUDING_TAGS, where, "The excluding tag " + Messages.of(text));
-                }
-                default -> {}
-            }
-        });
-        for (ClusterModel c : topology.clusters()) {
-            // earlier servers look for a user named like the nkey and refuse the configuration
-            UserSpec user = c.access().userWithoutCredentials();
-            String what = "The setting `no_auth_user` with the nkey of a user";
-            boolean key = user != null && user.nkey() != null;
-            gate.needs(key, ServerFact.NO_AUTH_USER_NKEY, c.base().child("no_auth_user"), what);
-        }
-        Path.ROOT.child("streams").each(t.streams(), (stream, streamAt) -> stream(stream.config(), streamAt, gate));
+        var gate = new VersionGate(version, diagnostics);
+        diagnostics.document().texts((key, valuePath, text) -> checkValue(key, text, valuePath, gate));
+        topology.clusters().forEach(cluster -> checkNoAuthUser(cluster, gate));
+        Path.ROOT
+                .child("streams")
+                .each(source.streams(), (stream, streamPath) -> checkStream(stream.config(), streamPath, gate));
     }
 
-    private static void stream(StreamSpec.Config c, Path at, Gate gate) {
-        gate.needs(!c.compression().equals("none"), ServerFact.STREAM_SETTINGS_OF_2_10, at.child("compression"));
-        gate.needs(c.firstSeq() != null, ServerFact.STREAM_SETTINGS_OF_2_10, at.child("first_seq"));
-        gate.needs(c.subjectTransform() != null, ServerFact.STREAM_SETTINGS_OF_2_10, at.child("subject_transform"));
-        gate.needs(!c.metadata().isEmpty(), ServerFact.STREAM_SETTINGS_OF_2_10, at.child("metadata"));
-        if (c.mirror() != null) {
-            origin(c.mirror(), at.child("mirror"), gate);
+    private static void checkValue(String key, String text, Path path, VersionGate gate) {
+        if (key.equals("sync_interval")) {
+            gate.require(ServerFact.SYNC_INTERVAL, path);
+        } else if (key.equals("handshake_first") && text.equals("true")) {
+            gate.require(ServerFact.HANDSHAKE_FIRST, path);
+        } else if (key.equals("nkey_file") && path.segments().contains("remotes")) {
+            gate.require(ServerFact.LEAF_REMOTE_NKEY, path);
+        } else if (key.equals("tags") && text.startsWith("!") && path.segments().contains("placements")) {
+            gate.require(ServerFact.EXCLUDING_TAGS, path, "The excluding tag " + Messages.of(text));
         }
-        at.child("sources").each(c.sources(), (source, sourceAt) -> origin(source, sourceAt, gate));
     }
 
-    private static void origin(StreamSpec.Origin origin, Path at, Gate gate) {
-        gate.needs(origin.hasSubjectTransforms(), ServerFact.STREAM_SETTINGS_OF_2_10, at.child("subject_transforms"));
+    /** Older versions search for a user whose name is the nkey, and reject the configuration. */
+    private static void checkNoAuthUser(ClusterModel cluster, VersionGate gate) {
+        UserSpec user = cluster.access().userWithoutCredentials();
+        if (user != null && user.nkey() != null) {
+            gate.require(
+                    ServerFact.NO_AUTH_USER_NKEY,
+                    cluster.settingsPath().child("no_auth_user"),
+                    "The setting `no_auth_user` with the nkey of a user");
+        }
+    }
+
+    private static void checkStream(StreamSpec.Config config, Path path, VersionGate gate) {
+        if (!config.compression().equals("none")) {
+            gate.require(ServerFact.STREAM_SETTINGS_OF_2_10, path.child("compression"));
+        }
+        if (config.firstSeq() != null) {
+            gate.require(ServerFact.STREAM_SETTINGS_OF_2_10, path.child("first_seq"));
+        }
+        if (config.subjectTransform() != null) {
+            gate.require(ServerFact.STREAM_SETTINGS_OF_2_10, path.child("subject_transform"));
+        }
+        if (!config.metadata().isEmpty()) {
+            gate.require(ServerFact.STREAM_SETTINGS_OF_2_10, path.child("metadata"));
+        }
+        if (config.mirror() != null) {
+            checkOrigin(config.mirror(), path.child("mirror"), gate);
+        }
+        path.child("sources").each(config.sources(), (source, sourcePath) -> checkOrigin(source, sourcePath, gate));
+    }
+
+    private static void checkOrigin(StreamSpec.Origin origin, Path path, VersionGate gate) {
+        if (origin.hasSubjectTransforms()) {
+            gate.require(ServerFact.STREAM_SETTINGS_OF_2_10, path.child("subject_transforms"));
+        }
     }
 
     /** Reports a setting that the declared version does not have yet. */
-    private record Gate(ServerVersion declared, Diagnostics found) {
-        void needs(boolean used, ServerFact setting, Path at) {
-            needs(used, setting, at, "The setting " + Messages.of(at.segment()));
+    private record VersionGate(ServerVersion declared, Diagnostics diagnostics) {
+        void require(ServerFact feature, Path path) {
+            require(feature, path, "The setting " + Messages.of(path.segment()));
         }
 
-        void needs(boolean used, ServerFact setting, Path at, String what) {
-            if (used && !setting.isTrueFor(declared)) {
-                ServerVersion first = setting.since();
+        void require(ServerFact feature, Path path, String subject) {
+            if (!feature.isTrueFor(declared)) {
+                ServerVersion first = feature.since();
                 String since = first.patch() == 0 ? first.major() + "." + first.minor() : first.toString();
-                found.add(Code.TP107, at, """
+                diagnostics.add(Code.TP107, path, """
                         %s needs nats-server %s, but the cluster runs %s.
 
-                        Remove it, or upgrade the servers and raise `cluster.server_version`.""", what, since, declared);
+                        Remove it, or upgrade the servers and raise `cluster.server_version`.""", subject, since, declared);
             }
         }
     }

@@ -1,3 +1,6 @@
-/** Checks the meaning of a topology: one class of rules for each concern, all of which run every time. */
+/**
+ * Validates a resolved topology beyond its schema. {@link io.stretchc.compiler.check.CheckedTopology} is the entry
+ * point; {@link io.stretchc.compiler.check.RuleSet} runs one class of rules for each concern.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.compiler.check;

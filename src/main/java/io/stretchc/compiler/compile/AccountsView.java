@@ -1,15 +1,13 @@
 package io.stretchc.compiler.compile;
 
-import static io.stretchc.platform.json.JsonResult.fields;
-
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.AccountSpec.Mapping;
-import io.stretchc.language.topology.Bytes;
+import io.stretchc.language.topology.AllowDeny;
 import io.stretchc.language.topology.Password;
+import io.stretchc.language.topology.Permissions;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.UserSpec;
-import io.stretchc.platform.json.JsonResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,140 +15,201 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The values of the accounts template, as they stand in a configuration. */
+/**
+ * Builds the values for the template {@code accounts.conf.j2}. They are already in configuration syntax, with strings
+ * quoted. An absent value is the empty string, which the template treats as false.
+ */
 final class AccountsView {
-    private static final int WHOLE = 100;
+    private static final int FULL_WEIGHT = 100;
+    private static final String ABSENT = "";
 
     private AccountsView() {}
 
-    static Map<String, @Nullable Object> of(Access access) {
+    static Map<String, Object> of(Access access) {
         var accounts = new ArrayList<Object>();
         var global = new ArrayList<Object>();
-        access.accounts().forEach(a -> (a.global() ? global : accounts).add(a.global() ? global(a) : account(a)));
-        return fields(
-                "operator", operator(access.operator()),
-                "no_auth_user", value(access.noAuthUser()),
-                "system_account", value(access.system().orElse(null)),
+        for (AccountSpec account : access.accounts()) {
+            if (account.global()) {
+                global.add(globalAccountValues(account));
+            } else {
+                accounts.add(accountValues(account));
+            }
+        }
+        return Map.of(
+                "operator", operatorLines(access.operator()),
+                "no_auth_user", quote(access.noAuthUser()),
+                "system_account", quote(access.system().orElse(null)),
                 "accounts", accounts,
                 "global", global);
     }
 
-    private static List<String> operator(Access.@Nullable Operator operator) {
-        return operator == null
-                ? List.of()
-                : operator.include() == null
-                        ? ExtraWriter.shared(operator.extra())
-                        : List.of("include " + ConfText.key(operator.include()));
+    private static List<String> operatorLines(Access.@Nullable Operator operator) {
+        if (operator == null) {
+            return List.of();
+        }
+        return operator.include() == null
+                ? ExtraWriter.sharedLines(operator.extra())
+                : List.of("include " + ConfText.quotedName(operator.include()));
     }
 
-    private static Map<String, @Nullable Object> account(AccountSpec a) {
-        var settings = new ArrayList<>(ExtraWriter.shared(mappings(a.mappings())));
-        // the extra settings, but for those of a block that is generated
-        settings.addAll(ExtraWriter.shared(new Setting.Block(a.extra().entries().stream()
-                .filter(n -> !(n.name().equals("jetstream") && n.value() instanceof Setting.Block))
-                .toList())));
-        return fields(
-                "name", ConfText.key(a.name().text()),
-                "jetstream", a.jetstream().enabled() && !a.system(),
-                "limits", limits(a),
-                "users", a.users().stream().map(AccountsView::user).toList(),
-                "default_permissions", value(a.defaultPermissions()),
-                "exports", a.exports().stream().map(AccountsView::values).toList(),
-                "imports", a.imports().stream().map(AccountsView::values).toList(),
+    private static Map<String, Object> accountValues(AccountSpec account) {
+        // An extra `jetstream` block is merged into the generated one by jetStreamLines.
+        List<Setting.Named> otherExtra = account.extra().entries().stream()
+                .filter(entry -> !(entry.name().equals("jetstream") && entry.value() instanceof Setting.Block))
+                .toList();
+        var settings = new ArrayList<>(mappingLines(account.mappings()));
+        settings.addAll(ExtraWriter.sharedLines(new Setting.Block(otherExtra)));
+        return Map.of(
+                "name", ConfText.quotedName(account.name().text()),
+                "jetstream", account.jetstream().enabled() && !account.system(),
+                "limits", jetStreamLines(account),
+                "users", account.users().stream().map(AccountsView::userValues).toList(),
+                "default_permissions", permissionValues(account.defaultPermissions()),
+                "exports",
+                        account.exports().stream()
+                                .map(AccountsView::exportValues)
+                                .toList(),
+                "imports",
+                        account.imports().stream()
+                                .map(AccountsView::importValues)
+                                .toList(),
                 "settings", settings);
     }
 
-    /** The mappings as nats-server takes them: by subject, a whole one as a text. */
-    private static Setting.Block mappings(List<AccountSpec.Mapping> mappings) {
-        var bySubject = mappings.stream()
-                .collect(Collectors.groupingBy(Mapping::subject, LinkedHashMap::new, Collectors.toList()));
-        var settings = new ArrayList<Setting.Named>();
-        bySubject.forEach((subject, all) -> {
-            Mapping first = all.get(0);
-            boolean whole = all.size() == 1 && first.weight() == WHOLE && first.cluster() == null;
-            Setting to = whole
-                    ? new Setting.Text(first.to())
-                    : new Setting.Many(
-                            all.stream().map(AccountsView::destination).toList());
-            settings.add(new Setting.Named(subject, to));
-        });
-        return settings.isEmpty()
-                ? Setting.Block.EMPTY
-                : new Setting.Block(List.of(new Setting.Named("mappings", new Setting.Block(settings))));
-    }
-
-    private static Setting destination(Mapping m) {
-        var to = new ArrayList<Setting.Named>();
-        to.add(new Setting.Named("destination", new Setting.Text(m.to())));
-        to.add(new Setting.Named("weight", new Setting.Literal(Integer.toString(m.weight()))));
-        if (m.cluster() != null) {
-            to.add(new Setting.Named("cluster", new Setting.Text(m.cluster())));
-        }
-        return new Setting.Block(to);
-    }
-
-    /** The lines of the account's JetStream block; none if there are no limits. */
-    private static List<String> limits(AccountSpec a) {
-        var lines = new ArrayList<String>();
-        JsonResult.fields("", a.jetstream()).forEach((name, limit) -> {
-            if (limit != null && !name.equals("enabled")) {
-                lines.add(name + ": " + (limit instanceof Bytes bytes ? (Object) bytes.count() : limit));
-            }
-        });
-        lines.addAll(ExtraWriter.shared(a.extra().block("jetstream")));
-        return lines;
-    }
-
-    private static Map<String, @Nullable Object> user(UserSpec u) {
-        return fields(
-                "identity", u.nkey() != null ? "nkey: " + value(u.nkey()) : "user: " + value(u.user()),
-                "password", secret("password", u.password()),
-                "permissions", value(u.permissions()),
-                "extra", ExtraWriter.shared(u.extra()));
-    }
-
-    /** The setting with a secret, or the included file that has it; empty if there is none. */
-    private static String secret(String name, @Nullable Password secret) {
-        return secret == null
-                ? ""
-                : secret instanceof Password.IncludedFile f
-                        ? "include " + ConfText.key(f.path())
-                        : secret instanceof Password.Environment e
-                                ? name + ": $" + e.variable()
-                                : name + ": " + value(((Password.Bcrypt) secret).hash());
-    }
-
-    /** The global account, whose users and mappings stand outside the accounts. */
-    private static Map<String, @Nullable Object> global(AccountSpec a) {
-        Password token = a.users().stream()
+    /** The users and mappings of the global account are written outside the {@code accounts} block. */
+    private static Map<String, Object> globalAccountValues(AccountSpec account) {
+        Password token = account.users().stream()
                 .filter(UserSpec::token)
                 .findFirst()
                 .map(UserSpec::password)
                 .orElse(null);
-        return fields(
-                "authorization", !a.users().isEmpty() || !a.extra().entries().isEmpty(),
-                "token", secret("token", token),
-                "users", a.users().stream().map(AccountsView::user).toList(),
-                "default_permissions", value(a.defaultPermissions()),
-                "extra", ExtraWriter.shared(a.extra()),
-                "mappings", ExtraWriter.shared(mappings(a.mappings())));
+        return Map.of(
+                "authorization",
+                        !account.users().isEmpty() || !account.extra().entries().isEmpty(),
+                "token", secretLine("token", token),
+                "users", account.users().stream().map(AccountsView::userValues).toList(),
+                "default_permissions", permissionValues(account.defaultPermissions()),
+                "extra", ExtraWriter.sharedLines(account.extra()),
+                "mappings", mappingLines(account.mappings()));
     }
 
-    /** The components of a record as they stand in a configuration. */
-    private static Map<String, @Nullable Object> values(Record record) {
-        Map<String, @Nullable Object> values = fields("", record);
-        values.replaceAll((name, value) -> value(value));
-        return values;
+    /** nats-server takes mappings by subject. A single unconditional destination is written as a plain string. */
+    private static List<String> mappingLines(List<Mapping> mappings) {
+        if (mappings.isEmpty()) {
+            return List.of();
+        }
+        var bySubject = mappings.stream()
+                .collect(Collectors.groupingBy(Mapping::subject, LinkedHashMap::new, Collectors.toList()));
+        var entries = new ArrayList<Setting.Named>();
+        bySubject.forEach((subject, destinations) -> {
+            Mapping first = destinations.get(0);
+            boolean unconditional =
+                    destinations.size() == 1 && first.weight() == FULL_WEIGHT && first.cluster() == null;
+            Setting value = unconditional
+                    ? new Setting.Text(first.to())
+                    : new Setting.Many(destinations.stream()
+                            .map(AccountsView::weightedDestination)
+                            .toList());
+            entries.add(new Setting.Named(subject, value));
+        });
+        var block = new Setting.Named("mappings", new Setting.Block(entries));
+        return ExtraWriter.sharedLines(new Setting.Block(List.of(block)));
     }
 
-    /** A value in its form of the configuration; empty if there is none, or no item. An empty block of permissions is one. */
-    private static Object value(@Nullable Object value) {
-        return value instanceof Record record
-                ? values(record)
-                : value instanceof List<?> list
-                        ? list.isEmpty() ? "" : ConfText.quoted(list)
-                        : value == null || value.equals("")
-                                ? ""
-                                : value instanceof String text ? ConfText.quoted(text) : value;
+    private static Setting weightedDestination(Mapping mapping) {
+        var entries = new ArrayList<Setting.Named>();
+        entries.add(new Setting.Named("destination", new Setting.Text(mapping.to())));
+        entries.add(new Setting.Named("weight", new Setting.Literal(Integer.toString(mapping.weight()))));
+        if (mapping.cluster() != null) {
+            entries.add(new Setting.Named("cluster", new Setting.Text(mapping.cluster())));
+        }
+        return new Setting.Block(entries);
+    }
+
+    /** Returns the lines inside the {@code jetstream} block of an account; none if it has no limits. */
+    private static List<String> jetStreamLines(AccountSpec account) {
+        AccountSpec.JetStreamLimits limits = account.jetstream();
+        var lines = new ArrayList<String>();
+        if (limits.maxMemory() != null) {
+            lines.add("max_memory: " + limits.maxMemory().count());
+        }
+        if (limits.maxFile() != null) {
+            lines.add("max_file: " + limits.maxFile().count());
+        }
+        if (limits.maxStreams() != null) {
+            lines.add("max_streams: " + limits.maxStreams());
+        }
+        if (limits.maxConsumers() != null) {
+            lines.add("max_consumers: " + limits.maxConsumers());
+        }
+        lines.addAll(ExtraWriter.sharedLines(account.extra().block("jetstream")));
+        return lines;
+    }
+
+    private static Map<String, Object> userValues(UserSpec user) {
+        return Map.of(
+                "identity", user.nkey() != null ? "nkey: " + quote(user.nkey()) : "user: " + quote(user.user()),
+                "password", secretLine("password", user.password()),
+                "permissions", permissionValues(user.permissions()),
+                "extra", ExtraWriter.sharedLines(user.extra()));
+    }
+
+    /** Returns the line that sets a secret, or that includes the file which sets it. */
+    private static String secretLine(String setting, @Nullable Password secret) {
+        if (secret instanceof Password.IncludedFile file) {
+            return "include " + ConfText.quotedName(file.path());
+        }
+        if (secret instanceof Password.Environment environment) {
+            return setting + ": $" + environment.variable();
+        }
+        if (secret instanceof Password.Bcrypt bcrypt) {
+            return setting + ": " + quote(bcrypt.hash());
+        }
+        return ABSENT;
+    }
+
+    /** Empty permissions are still written, because they override the default permissions of the account. */
+    private static Object permissionValues(@Nullable Permissions permissions) {
+        if (permissions == null) {
+            return ABSENT;
+        }
+        return Map.of(
+                "publish", subjectValues(permissions.publish()),
+                "subscribe", subjectValues(permissions.subscribe()),
+                "allow_responses", permissions.allowResponses());
+    }
+
+    private static Map<String, String> subjectValues(AllowDeny subjects) {
+        return Map.of("allow", quoteAll(subjects.allow()), "deny", quoteAll(subjects.deny()));
+    }
+
+    private static Map<String, String> exportValues(AccountSpec.Export export) {
+        return Map.of(
+                "stream",
+                quote(export.stream()),
+                "service",
+                quote(export.service()),
+                "accounts",
+                quoteAll(export.accounts()));
+    }
+
+    private static Map<String, String> importValues(AccountSpec.Import imported) {
+        return Map.of(
+                "stream",
+                quote(imported.stream()),
+                "service",
+                quote(imported.service()),
+                "account",
+                quote(imported.account()),
+                "to",
+                quote(imported.to()));
+    }
+
+    private static String quote(@Nullable String value) {
+        return value == null || value.isEmpty() ? ABSENT : ConfText.quoted(value);
+    }
+
+    private static String quoteAll(List<String> values) {
+        return values.isEmpty() ? ABSENT : ConfText.quoted(values);
     }
 }

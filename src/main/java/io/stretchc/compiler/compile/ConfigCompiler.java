@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Turns a topology that passed its checks into files. The same topology always gives the same bytes. */
+/**
+ * Compiles a topology that passed its checks into configuration files. The same topology always gives the same bytes.
+ */
 public record ConfigCompiler(Templates templates) {
-    /** All files of all clusters, ordered by path. */
+    /** Returns the server configurations, account files and CLI contexts of all clusters, ordered by path. */
     public List<ConfigFile> compile(ResolvedTopology topology) {
         var files = new ArrayList<ConfigFile>();
         for (ClusterModel cluster : topology.clusters()) {
@@ -29,11 +31,11 @@ public record ConfigCompiler(Templates templates) {
         return files;
     }
 
-    /** The configurations of the wanted servers of a cluster. */
+    /** Returns the configurations of the servers and standbys of a cluster that match the predicate. */
     public List<ConfigFile> servers(ClusterModel cluster, Predicate<ServerModel> wanted) {
         Access access = cluster.access();
         var accounts = new LinkedHashMap<SiteName, String>();
-        access.mappedSites().forEach(site -> accounts.put(site, included(access.at(site))));
+        access.mappedSites().forEach(site -> accounts.put(site, renderInlineAccounts(access.at(site))));
         var view = new ServerView(cluster, accounts);
         Template template = templates.server();
         return cluster.all()
@@ -42,12 +44,12 @@ public record ConfigCompiler(Templates templates) {
                 .toList();
     }
 
-    /** The texts of the configurations of a cluster's servers, without its reserves. */
+    /** Returns the configuration text of each server of a cluster, without its standbys. */
     public Map<ServerName, String> texts(ClusterModel cluster) {
         return texts(cluster, s -> s.role() == Role.SERVER);
     }
 
-    /** The same for some of its servers and reserves. */
+    /** Returns the configuration text of each server and standby that matches the predicate. */
     public Map<ServerName, String> texts(ClusterModel cluster, Predicate<ServerModel> wanted) {
         var texts = new LinkedHashMap<ServerName, String>();
         List<ConfigFile> files = servers(cluster, wanted);
@@ -57,18 +59,25 @@ public record ConfigCompiler(Templates templates) {
         return texts;
     }
 
-    /** The file that every server includes, but for those of sites with mappings of their own. */
+    /** Returns {@code accounts.conf}, which every server includes unless its site has subject mappings of its own. */
     public ConfigFile accounts(ClusterModel cluster) {
         return new ConfigFile(
-                cluster.directory() + "/accounts.conf", text(cluster.access().at(null)));
+                cluster.directory() + "/accounts.conf",
+                renderAccounts(cluster.access().at(null)));
     }
 
-    private String text(Access access) {
+    private String renderAccounts(Access access) {
         return templates.accounts().render(AccountsView.of(access));
     }
 
-    /** The accounts as they stand in the configuration of a server, which is one directory below the file that all include. */
-    private String included(Access access) {
-        return text(access).replaceFirst("^#.*\n", "").stripTrailing().replaceAll("(?m)^( *include \"?)", "$1../");
+    /**
+     * Renders the accounts for embedding in a server configuration: without the header comment, and with includes
+     * adjusted, since that file is one directory below {@code accounts.conf}.
+     */
+    private String renderInlineAccounts(Access access) {
+        return renderAccounts(access)
+                .replaceFirst("^#.*\n", "")
+                .stripTrailing()
+                .replaceAll("(?m)^( *include \"?)", "$1../");
     }
 }

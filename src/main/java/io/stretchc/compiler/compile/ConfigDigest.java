@@ -11,24 +11,23 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The digest that nats-server (2.11 to 2.15) reports for a configuration, in VARZ and with {@code -t}: the SHA-256 of
- * its content as JSON in Go's encoding. Comments, order and layout do not count; included files do.
+ * Computes the digest that nats-server (2.11 to 2.15) reports for a configuration in VARZ and with {@code -t}: the
+ * SHA-256 of its content as JSON in Go's encoding. Comments, order and layout do not affect it; included files do.
  */
 public final class ConfigDigest {
     private ConfigDigest() {}
 
-    /** The digest of a configuration whose variables only the server knows. */
+    /** Returns the digest of a compiled configuration, or empty if it uses an environment variable. */
     public static Optional<String> of(String server, String accounts) {
         return of(server, accounts, variable -> null);
     }
 
     /**
-     * The digest of a compiled server configuration.
+     * Returns the digest of a compiled server configuration.
      *
      * @param accounts the text that it includes as {@code accounts.conf}
-     * @param environment the value that a variable has on the server; null if that is not known here
-     * @return empty if the digest depends on something that only the server has (variables, other included files) or
-     * cannot be computed with certainty
+     * @param environment gives the value that a variable has on the server, or null if that is unknown
+     * @return empty if the digest depends on an unknown variable or included file, or cannot be computed exactly
      */
     public static Optional<String> of(String server, String accounts, UnaryOperator<@Nullable String> environment) {
         try {
@@ -39,9 +38,12 @@ public final class ConfigDigest {
         }
     }
 
-    /** The digest of a configuration that this reader has read; empty unless a server reads exactly the same. */
+    /**
+     * Returns the digest of a configuration that this reader has read; empty unless the result {@linkplain
+     * ConfReader#isExact is exact}.
+     */
     public static Optional<String> of(ConfBlock configuration, ConfReader reader) {
-        return reader.certain()
+        return reader.isExact()
                 ? Optional.of(Sha256.named(JsonText.inGo(JsonResult.line(configuration)) + "\n"))
                 : Optional.empty();
     }

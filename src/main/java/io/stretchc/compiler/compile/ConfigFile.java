@@ -1,8 +1,8 @@
 package io.stretchc.compiler.compile;
 
 /**
- * A file to write.
+ * A compiled file.
  *
- * @param path below the output directory, with {@code /} between its parts
+ * @param path its path below the output directory, separated by {@code /}
  */
 public record ConfigFile(String path, String text) {}

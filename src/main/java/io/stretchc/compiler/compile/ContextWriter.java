@@ -33,23 +33,25 @@ public final class ContextWriter {
         return files;
     }
 
-    /** The context of a user. */
+    /** Returns the context of a user as JSON. */
     public static String text(ClusterModel cluster, AccountSpec account, UserSpec user, ContextSpec context) {
-        var v = new LinkedHashMap<String, @Nullable Object>();
-        v.put("description", "Account " + account.name() + " of cluster " + cluster.name());
-        v.put("url", String.join(",", cluster.urls()));
-        v.put("user", user.user());
+        var settings = new LinkedHashMap<String, @Nullable Object>();
+        settings.put("description", "Account " + account.name() + " of cluster " + cluster.name());
+        settings.put("url", String.join(",", cluster.urls()));
+        settings.put("user", user.user());
         String variable = user.passwordVariable();
-        // a reference that the CLI resolves when it connects, so that the file contains no secret
-        v.put(user.token() ? "token" : "password", variable == null ? null : "env://" + variable);
-        v.put("nkey", context.nkeyFile());
-        v.put("creds", context.credsFile());
-        v.put("ca", context.tlsCa());
-        v.put("cert", context.tlsCert());
-        v.put("key", context.tlsKey());
+        // The CLI resolves this reference when it connects, so the file contains no secret.
+        settings.put(user.token() ? "token" : "password", variable == null ? null : "env://" + variable);
+        settings.put("nkey", context.nkeyFile());
+        settings.put("creds", context.credsFile());
+        settings.put("ca", context.tlsCa());
+        settings.put("cert", context.tlsCert());
+        settings.put("key", context.tlsKey());
         TlsBlock tls = cluster.tls().of("client");
-        v.put("tls_first", (tls == null || !tls.handshakeFirst()) ? null : true);
-        v.values().removeIf(Objects::isNull);
-        return JsonResult.lines(v);
+        if (tls != null && tls.handshakeFirst()) {
+            settings.put("tls_first", true);
+        }
+        settings.values().removeIf(Objects::isNull);
+        return JsonResult.lines(settings);
     }
 }

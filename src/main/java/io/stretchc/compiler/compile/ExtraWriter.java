@@ -8,90 +8,108 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 
 /**
- * Writes free-form settings in nats-server's grammar.
+ * Writes the free-form {@code extra} settings in nats-server's configuration syntax.
  *
- * @param accounts the directory of {@code accounts.conf}, to which the paths of included files are relative
- * @param replaced puts names into texts
+ * @param includePrefix the path from the written file to the directory of {@code accounts.conf}, to which includes are
+ *     relative
+ * @param placeholders expands the placeholders in a string
  */
-record ExtraWriter(Setting.Block settings, String accounts, UnaryOperator<String> replaced) {
+record ExtraWriter(Setting.Block settings, String includePrefix, UnaryOperator<String> placeholders) {
     /** Blocks that the template writes and that accept further settings. */
-    private static final List<String> GENERATED =
+    private static final List<String> GENERATED_BLOCKS =
             List.of("cluster", "gateway", "jetstream", "leafnodes", "mqtt", "websocket");
 
-    /** Settings whose names are subjects, not settings. */
+    /** Blocks whose keys are subjects, and so need quotes. */
     private static final List<String> MAPPINGS = List.of("mappings", "maps");
 
     private static final String INCLUDE = "include";
 
-    /** A writer of settings for a server, whose name and site replace {@code {server}} and {@code {site}}. */
-    static ExtraWriter of(Setting.Block settings, ServerModel server) {
+    /** Returns a writer that replaces {@code {server}} and {@code {site}} with the name and site of this server. */
+    static ExtraWriter forServer(Setting.Block settings, ServerModel server) {
         return new ExtraWriter(settings, "../", server::named);
     }
 
-    /** The lines of settings of something that all servers share, such as an account. */
-    static List<String> shared(Setting.Block settings) {
+    /** Returns the lines for settings that all servers share, such as those of an account. */
+    static List<String> sharedLines(Setting.Block settings) {
         return new ExtraWriter(settings, "", text -> text).lines();
     }
 
-    /** The lines of all settings. */
     List<String> lines() {
         var text = new StringBuilder();
-        settings.entries().forEach(n -> write(n, false, "", text));
+        settings.entries().forEach(entry -> writeSetting(entry, "", text));
         return text.toString().lines().toList();
     }
 
-    /** The settings for the top level, first those of an included file: others may refer to them. */
-    String top() {
+    /** Returns the top-level settings. An include comes first, because other settings may use its variables. */
+    String topLevel() {
         var text = new StringBuilder();
         settings.entries().stream()
-                .filter(n -> !GENERATED.contains(n.name()))
-                .sorted(Comparator.comparing(n -> !n.name().equals(INCLUDE)))
-                .forEach(n -> write(n, false, "", text));
+                .filter(entry -> !GENERATED_BLOCKS.contains(entry.name()))
+                .sorted(Comparator.comparing(entry -> !entry.name().equals(INCLUDE)))
+                .forEach(entry -> writeSetting(entry, "", text));
         return text.toString();
     }
 
-    /** The settings to add inside a generated block. */
-    String inside(String block) {
+    /** Returns the settings to add inside a generated block. */
+    String insideBlock(String block) {
         var text = new StringBuilder();
-        Setting.Block own = settings.block(block);
-        // both are in the generated address
-        boolean addressed = block.equals("cluster") || own.get("port") == null;
-        own.entries().stream()
-                .filter(n -> !n.name().equals("port") || !block.equals("cluster"))
-                .filter(n -> !n.name().equals("host") || !addressed)
-                .forEach(n -> write(n, false, "  ", text));
+        Setting.Block blockSettings = settings.block(block);
+        // ServerView.listenAddress has already put this host and port into `listen`.
+        boolean hostInListen = block.equals("cluster") || blockSettings.get("port") == null;
+        blockSettings.entries().stream()
+                .filter(entry -> !entry.name().equals("port") || !block.equals("cluster"))
+                .filter(entry -> !entry.name().equals("host") || !hostInListen)
+                .forEach(entry -> writeSetting(entry, "  ", text));
         return text.toString();
     }
 
-    /** Writes a setting, or the entry of a mapping, whose name is a subject. */
-    private void write(Setting.Named n, boolean subject, String indent, StringBuilder text) {
-        if (!subject && n.name().equals(INCLUDE) && n.value() instanceof Setting.Text file) {
-            text.append(indent + "include " + ConfText.key(accounts + replaced.apply(file.value())) + "\n");
+    private void writeSetting(Setting.Named entry, String indent, StringBuilder text) {
+        if (entry.name().equals(INCLUDE) && entry.value() instanceof Setting.Text file) {
+            text.append(
+                    indent + "include " + ConfText.quotedName(includePrefix + placeholders.apply(file.value())) + "\n");
             return;
         }
-        text.append(indent).append(subject ? ConfText.key(n.name()) : n.name()).append(": ");
-        value(n.value(), !subject && MAPPINGS.contains(n.name().toLowerCase(Locale.ROOT)), indent, text);
+        text.append(indent).append(entry.name()).append(": ");
+        if (MAPPINGS.contains(entry.name().toLowerCase(Locale.ROOT))
+                && entry.value() instanceof Setting.Block mappings) {
+            writeMappings(mappings, indent, text);
+        } else {
+            writeValue(entry.value(), indent, text);
+        }
         text.append('\n');
     }
 
-    private void value(Setting value, boolean mappings, String indent, StringBuilder text) {
-        if (value instanceof Setting.Text t) {
-            text.append(ConfText.quoted(replaced.apply(t.value())));
-        } else if (value instanceof Setting.Literal l) {
-            text.append(l.value());
-        } else if (value instanceof Setting.Variable v) {
-            text.append('$').append(v.name());
-        } else if (value instanceof Setting.Many many) {
+    private void writeMappings(Setting.Block mappings, String indent, StringBuilder text) {
+        text.append("{\n");
+        for (Setting.Named mapping : mappings.entries()) {
+            text.append(indent)
+                    .append("  ")
+                    .append(ConfText.quotedName(mapping.name()))
+                    .append(": ");
+            writeValue(mapping.value(), indent + "  ", text);
+            text.append('\n');
+        }
+        text.append(indent).append('}');
+    }
+
+    private void writeValue(Setting value, String indent, StringBuilder text) {
+        if (value instanceof Setting.Text string) {
+            text.append(ConfText.quoted(placeholders.apply(string.value())));
+        } else if (value instanceof Setting.Literal literal) {
+            text.append(literal.value());
+        } else if (value instanceof Setting.Variable variable) {
+            text.append('$').append(variable.name());
+        } else if (value instanceof Setting.Many list) {
             text.append("[\n");
-            for (Setting item : many.items()) {
+            for (Setting item : list.items()) {
                 text.append(indent).append("  ");
-                value(item, false, indent + "  ", text);
+                writeValue(item, indent + "  ", text);
                 text.append('\n');
             }
             text.append(indent).append(']');
         } else if (value instanceof Setting.Block block) {
             text.append("{\n");
-            block.entries().forEach(n -> write(n, mappings, indent + "  ", text));
+            block.entries().forEach(entry -> writeSetting(entry, indent + "  ", text));
             text.append(indent).append('}');
         }
     }

@@ -1,7 +1,5 @@
 package io.stretchc.compiler.compile;
 
-import static io.stretchc.platform.json.JsonResult.fields;
-
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Unset;
 import io.stretchc.compiler.conf.YamlText;
@@ -18,46 +16,68 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values for the official Helm chart of NATS (2.14), one file for each release of it. A release has the servers of a site whose
- * names differ only in their number: the chart gives all its pods one configuration, and names servers after pods. Where the
- * settings of the pods differ, the configuration refers to a variable, which refers to that of the pod.
+ * Generates values for the official NATS Helm chart (2.14), one file for each Helm release. A release consists of the
+ * servers whose names differ only in their number, because the chart names servers after their pods.
+ *
+ * <p>The chart gives all pods of a release one configuration. A setting that differs between pods therefore refers to
+ * an environment variable, which in turn refers to the variable of the pod.
  */
-public record HelmValues(
-        ClusterModel cluster, String release, int pods, Map<String, Object> environment, Set<String> mounted) {
-    private static final Pattern POD = Pattern.compile("(.*)-(0|[1-9]\\d{0,4})");
+public final class HelmValues {
+    private static final Pattern POD_SERVER_NAME = Pattern.compile("(.*)-(0|[1-9]\\d{0,4})");
     private static final String POD_NAME = "$(POD_NAME)";
 
-    /** Blocks of the configuration that the chart opens with a port, and their names in its values. */
+    /** The blocks for which the chart opens a port. They have the same names in its values. */
     private static final List<String> LISTENERS = List.of("cluster", "leafnodes", "gateway", "websocket", "mqtt");
 
-    /** The values of a cluster's releases. */
-    public record Values(List<ConfigFile> files, List<String> impossible) {}
+    /** Top-level settings that the chart generates from other values, so they are not merged into its configuration. */
+    private static final List<String> SET_BY_CHART = List.of("server_name", "host", "port", "http_port", "tls");
+
+    /** Matches {@code cert_file} and {@code key_file}, joined by a space, if they are in the same absolute directory. */
+    private static final Pattern CERT_AND_KEY = Pattern.compile("(/[^$]+)/([^/$]+) \\1/([^/$]+)");
+
+    private final ClusterModel cluster;
+    private final String release;
+    private final int pods;
+
+    /** The container's environment, which grows while settings are converted. */
+    private final Map<String, Object> environment = new TreeMap<>();
+
+    private final Set<String> mountedDirectories = new TreeSet<>();
+
+    private HelmValues(ClusterModel cluster, String release, int pods) {
+        this.cluster = cluster;
+        this.release = release;
+        this.pods = pods;
+    }
 
     /**
-     * Makes the values of a cluster.
+     * The result for one cluster.
      *
-     * @return the files, and what the chart cannot do, in sentences; then there are no files
+     * @param files one values file for each release; empty if there is an obstacle
+     * @param impossible a sentence for each part of the topology that the chart cannot express
      */
+    public record Values(List<ConfigFile> files, List<String> impossible) {}
+
+    /** Generates the values files of a cluster. */
     public static Values of(ClusterModel cluster, ConfigCompiler compiler) {
         String accounts = compiler.accounts(cluster).text();
         var releases = new LinkedHashMap<String, Map<Integer, ConfBlock>>();
-        var impossible = new ArrayList<String>();
+        var obstacles = new ArrayList<String>();
         for (ServerModel server : cluster.servers()) {
-            Matcher pod = POD.matcher(server.name().text());
+            Matcher pod = POD_SERVER_NAME.matcher(server.name().text());
             if (!pod.matches()) {
-                impossible.add("The chart names servers after pods, such as `nats-0`, so there can be no server "
+                obstacles.add("The chart names servers after pods, such as `nats-0`, so there can be no server "
                         + Messages.of(server.name()) + ".");
                 continue;
             }
             String text = compiler.servers(cluster, server::equals).get(0).text();
             Pattern name = Pattern.compile("(?<![A-Za-z0-9-])" + Pattern.quote(pod.group()) + "(?![A-Za-z0-9-])");
-            var conf = (ConfBlock) named(SettingChanges.read(text, accounts), name);
+            var conf = (ConfBlock) withPodName(SettingChanges.read(text, accounts), name);
             splitListen(conf);
             LISTENERS.forEach(listener -> splitListen(conf.block(listener)));
             releases.computeIfAbsent(pod.group(1), r -> new TreeMap<>()).put(Integer.valueOf(pod.group(2)), conf);
@@ -65,30 +85,30 @@ public record HelmValues(
         var files = new ArrayList<ConfigFile>();
         releases.forEach((release, pods) -> {
             if (!pods.containsKey(0) || !pods.containsKey(pods.size() - 1)) {
-                impossible.add("The chart numbers the servers of " + Messages.of(release) + " from `" + release
-                        + "-0` on" + " without gaps.");
+                obstacles.add("The chart numbers the servers of " + Messages.of(release) + " from `" + release
+                        + "-0` on without gaps.");
             }
-            var settings = new PodSettings();
-            ConfBlock common = settings.common(List.copyOf(pods.values()));
-            if (!settings.impossible.isEmpty()) {
-                impossible.add("The chart gives all servers of " + Messages.of(release)
+            var merger = new PodSettingsMerger();
+            ConfBlock common = merger.merge(List.copyOf(pods.values()));
+            if (!merger.unmergeable().isEmpty()) {
+                obstacles.add("The chart gives all servers of " + Messages.of(release)
                         + " the same settings, but only some of them have "
-                        + String.join(", ", settings.impossible)
+                        + String.join(", ", merger.unmergeable())
                         + ". Give those that differ names of another release.");
             }
-            List<String> differing = differingPodSpec(common);
+            List<String> differing = findDifferingPodSpec(common);
             if (!differing.isEmpty()) {
-                impossible.add("The chart gives all servers of " + Messages.of(release)
+                obstacles.add("The chart gives all servers of " + Messages.of(release)
                         + " the same ports and the same volume, but they differ in " + Messages.all(differing)
                         + ". Use one value for all of them.");
             }
-            if (impossible.isEmpty()) {
+            if (obstacles.isEmpty()) {
                 files.add(new ConfigFile(
                         cluster.directory() + "/helm/" + release + ".yaml",
-                        new HelmValues(cluster, release, pods.size(), new TreeMap<>(), new TreeSet<>()).text(common)));
+                        new HelmValues(cluster, release, pods.size()).toYaml(common)));
             }
         });
-        return new Values(impossible.isEmpty() ? files : List.of(), impossible);
+        return new Values(obstacles.isEmpty() ? files : List.of(), obstacles);
     }
 
     /** Replaces {@code listen} by {@code host} and {@code port}: the host can differ between pods, the port cannot. */
@@ -102,79 +122,124 @@ public record HelmValues(
         }
     }
 
-    /** The settings that differ between pods although the chart writes them into the pod template, which all pods share. */
-    private static List<String> differingPodSpec(ConfBlock common) {
+    /** Finds settings that differ between pods although the chart writes them into the shared pod template. */
+    private static List<String> findDifferingPodSpec(ConfBlock common) {
         var differing = new ArrayList<String>();
         for (String port : List.of("port", "http_port")) {
-            if (common.get(port) instanceof PodSettings.Each) {
+            if (common.get(port) instanceof PodSettingsMerger.PerPod) {
                 differing.add(port);
             }
         }
         for (String listener : LISTENERS) {
-            if (common.block(listener).get("port") instanceof PodSettings.Each) {
+            if (common.block(listener).get("port") instanceof PodSettingsMerger.PerPod) {
                 differing.add(listener + ".port");
             }
         }
-        if (common.block("jetstream").get("store_dir") instanceof PodSettings.Each directories
+        if (common.block("jetstream").get("store_dir") instanceof PodSettingsMerger.PerPod directories
                 && directories.values().stream().anyMatch(d -> d.toString().startsWith("/"))) {
             differing.add("jetstream.store_dir");
         }
         return differing;
     }
 
-    /** A value with the name of the pod for that of the server, but in the addresses of routes. */
-    private static Object named(Object value, Pattern server) {
+    /** Replaces the name of the server with the pod name variable, except in route URLs. */
+    private static Object withPodName(Object value, Pattern server) {
         if (value instanceof ConfBlock block) {
-            var out = new ConfBlock();
-            block.forEach((key, own) -> out.put(key, key.equals("routes") ? own : named(own, server), null));
-            return out;
+            var copy = new ConfBlock();
+            block.forEach(
+                    (key, inner) -> copy.put(key, key.equals("routes") ? inner : withPodName(inner, server), null));
+            return copy;
         }
         if (value instanceof List<?> list) {
-            return list.stream().map(i -> named(i, server)).toList();
+            return list.stream().map(i -> withPodName(i, server)).toList();
         }
         return value instanceof String text
                 ? server.matcher(text).replaceAll(Matcher.quoteReplacement(POD_NAME))
                 : value;
     }
 
-    private String text(ConfBlock conf) {
-        var config = new LinkedHashMap<String, @Nullable Object>();
-        var merge = new LinkedHashMap<String, Object>();
-        host("", conf, merge);
-        conf.forEach((name, value) -> {
-            if (LISTENERS.contains(name) && value instanceof ConfBlock block && port(block) != null) {
-                config.put(name, listener(name, block));
-            } else if (name.equals("jetstream") && value instanceof ConfBlock block) {
-                config.put(name, jetstream(block));
-            } else if (!List.of("server_name", "host", "port", "http_port", "tls")
-                    .contains(name)) {
-                put(merge, "", name, value);
-            }
-        });
-        config.put("nats", fields("port", port(conf), "", tls("nats", conf)));
-        Object monitor = conf.get("http_port");
-        Map<String, ?> opened = monitor instanceof Long ? fields("port", monitor) : fields();
-        config.put("monitor", fields("enabled", monitor != null, "", opened));
-        config.put("merge", merge);
-        if (byOperator(o -> true)) {
-            config.put("resolver", fields("enabled", true)); // only its volume
-            config.put("patch", List.of(fields("op", "remove", "path", "/resolver")));
-        }
-        // the image starts the server by a shell, which drops variables with other names (BusyBox, dash)
-        boolean shell = environment.keySet().stream().allMatch(name -> name.matches("\\w+"));
-        Map<String, ?> command = shell ? fields() : fields("merge", fields("command", List.of("nats-server")));
-        Map<String, ?> image = fields("tag", cluster.version() + "-alpine");
-        Map<String, ?> container = fields("image", image, "env", environment, "", command);
-        return YamlText.of(
-                fields("# head", head(), "fullnameOverride", release, "container", container, "config", config));
+    private String toYaml(ConfBlock conf) {
+        // Converting the configuration fills the environment and the mounts, so it comes first.
+        Map<String, @Nullable Object> config = configValues(conf);
+        var values = new LinkedHashMap<String, Object>();
+        values.put("# head", headerComment());
+        values.put("fullnameOverride", release);
+        values.put("container", containerValues());
+        values.put("config", config);
+        return YamlText.of(values);
     }
 
-    private String head() {
-        boolean secrets = environment.values().stream().anyMatch(Map.class::isInstance);
+    private Map<String, @Nullable Object> configValues(ConfBlock conf) {
+        var config = new LinkedHashMap<String, @Nullable Object>();
+        var merge = new LinkedHashMap<String, Object>();
+        addHost("", conf, merge);
+        conf.forEach((name, value) -> {
+            if (LISTENERS.contains(name) && value instanceof ConfBlock block && port(block) != null) {
+                config.put(name, listenerValues(name, block));
+            } else if (name.equals("jetstream") && value instanceof ConfBlock block) {
+                config.put(name, jetStreamValues(block));
+            } else if (!SET_BY_CHART.contains(name)) {
+                addSetting(merge, "", name, value);
+            }
+        });
+        config.put("nats", clientListenerValues(conf));
+        config.put("monitor", monitorValues(conf.get("http_port")));
+        config.put("merge", merge);
+        if (cluster.access().operator() != null) {
+            // Only the volume of the chart's resolver is wanted, not its configuration.
+            config.put("resolver", Map.of("enabled", true));
+            config.put("patch", removalPatch("/resolver"));
+        }
+        return config;
+    }
+
+    private Map<String, Object> containerValues() {
+        var container = new LinkedHashMap<String, Object>();
+        container.put("image", Map.of("tag", cluster.version() + "-alpine"));
+        container.put("env", environment);
+        // The image starts the server through a shell, which drops variables with other names (BusyBox, dash).
+        if (!environment.keySet().stream().allMatch(name -> name.matches("\\w+"))) {
+            container.put("merge", Map.of("command", List.of("nats-server")));
+        }
+        return container;
+    }
+
+    private Map<String, @Nullable Object> clientListenerValues(ConfBlock conf) {
+        var values = new LinkedHashMap<String, @Nullable Object>();
+        values.put("port", port(conf));
+        if (conf.get("tls") instanceof ConfBlock tls) {
+            values.put("tls", tlsValues("nats", tls));
+        }
+        return values;
+    }
+
+    private static Map<String, Object> monitorValues(@Nullable Object port) {
+        var values = new LinkedHashMap<String, Object>();
+        values.put("enabled", port != null);
+        if (port instanceof Long number) {
+            values.put("port", number);
+        }
+        return values;
+    }
+
+    /** Returns a JSON patch that removes a setting from the configuration that the chart generates. */
+    private static List<Object> removalPatch(String path) {
+        var operation = new LinkedHashMap<String, Object>();
+        operation.put("op", "remove");
+        operation.put("path", path);
+        return List.of(operation);
+    }
+
+    private String headerComment() {
+        boolean hasSecretVariables = environment.values().stream().anyMatch(Map.class::isInstance);
+        Access.Operator operator = cluster.access().operator();
+        boolean includesOperatorFile = operator != null && operator.include() != null;
         return "Made by stretchc from the topology, for the Helm chart `nats` (2.14). Change that, not this file.\n"
-                + (secrets ? "The secret `" + secret("variables") + "` must contain the variables.\n" : "")
-                + (mounted.isEmpty() ? "" : "The secrets under `tls` must contain the certificates.\n")
-                + (byOperator(o -> o.include() != null) ? """
+                + (hasSecretVariables
+                        ? "The secret `" + secretName("variables") + "` must contain the variables.\n"
+                        : "")
+                + (mountedDirectories.isEmpty() ? "" : "The secrets under `tls` must contain the certificates.\n")
+                + (includesOperatorFile ? """
                                 Install with `--set-file 'configMap.merge.data.operator\\.conf=operator.conf'` and the name of the
                                 included file. Its resolver can keep accounts in /data/resolver, where the chart mounts a volume.
                                 """ : "")
@@ -186,121 +251,148 @@ public record HelmValues(
                 + "It stops servers within 30 s (`lame_duck_duration`).";
     }
 
-    private boolean byOperator(Predicate<Access.Operator> kind) {
-        Access.Operator operator = cluster.access().operator();
-        return operator != null && kind.test(operator);
-    }
-
-    private Map<String, ?> listener(String name, ConfBlock block) {
-        Map<String, ?> tls = tls(name, block);
-        Map<String, Object> merge = inside(name, block, "host", "port", "tls");
-        host(name + "_", block, merge);
+    private Map<String, @Nullable Object> listenerValues(String name, ConfBlock block) {
+        var values = new LinkedHashMap<String, @Nullable Object>();
+        values.put("enabled", true);
+        values.put("port", port(block));
+        if (name.equals("cluster")) {
+            values.put("replicas", pods);
+            values.put("noAdvertise", false);
+        }
+        if (block.get("tls") instanceof ConfBlock tls) {
+            values.put("tls", tlsValues(name, tls));
+        }
+        Map<String, Object> merge = mergeValues(name, block, "host", "port", "tls");
+        addHost(name + "_", block, merge);
         if (name.equals("leafnodes")) {
-            merge.putIfAbsent("no_advertise", false); // the chart sets it
+            merge.putIfAbsent("no_advertise", false); // The chart sets it to true.
         }
-        Map<String, ?> own = name.equals("cluster") ? fields("replicas", pods, "noAdvertise", false) : fields();
-        return fields("enabled", true, "port", port(block), "", own, "", tls, "merge", merge);
+        values.put("merge", merge);
+        return values;
     }
 
-    /** The certificates of a block, from a secret where the chart can mount one at their directory. */
-    private Map<String, ?> tls(String name, ConfBlock around) {
-        if (!(around.get("tls") instanceof ConfBlock conf)) {
-            return fields();
+    /** The certificate comes from a Kubernetes secret if the chart can mount one at its directory, which works only once. */
+    private Map<String, Object> tlsValues(String listener, ConfBlock tls) {
+        var values = new LinkedHashMap<String, Object>();
+        values.put("enabled", true);
+        Matcher files = CERT_AND_KEY.matcher(tls.get("cert_file") + " " + tls.get("key_file"));
+        if (files.matches() && mountedDirectories.add(files.group(1))) {
+            values.put("secretName", secretName(listener + "-tls"));
+            values.put("dir", files.group(1));
+            values.put("cert", files.group(2));
+            values.put("key", files.group(3));
+            values.put("merge", mergeValues(listener + "_tls", tls, "cert_file", "key_file"));
+        } else {
+            values.put("merge", mergeValues(listener + "_tls", tls));
         }
-        Matcher files = Pattern.compile("(/[^$]+)/([^/$]+) \\1/([^/$]+)")
-                .matcher(conf.get("cert_file") + " " + conf.get("key_file"));
-        if (!files.matches() || !mounted.add(files.group(1))) {
-            return fields("tls", fields("enabled", true, "merge", inside(name + "_tls", conf)));
-        }
-        Map<String, ?> tls = fields(
-                "enabled", true,
-                "secretName", secret(name + "-tls"),
-                "dir", files.group(1),
-                "cert", files.group(2),
-                "key", files.group(3),
-                "merge", inside(name + "_tls", conf, "cert_file", "key_file"));
-        return fields("tls", tls);
+        return values;
     }
 
-    /** JetStream. Without a limit in the topology, nats-server chooses one; the chart would set it. */
-    private Map<String, ?> jetstream(ConfBlock block) {
-        String directory = String.valueOf(block.get("store_dir"));
-        boolean relative = !directory.startsWith("/");
-        boolean own = !relative && directory.contains(POD_NAME);
-        Object file = block.get("max_file_store");
-        Object memory = block.get("max_memory_store");
-        // as texts, since Helm would write a large number with an exponent
-        Map<String, ?> size = file instanceof Long ? fields("maxSize", file.toString()) : fields();
-        Map<String, Object> merge = inside("jetstream", block, "store_dir", "max_file_store", "max_memory_store");
-        if (own) {
-            put(merge, "jetstream_", "store_dir", directory);
+    /** Sizes are written as strings, because Helm would write a large number with an exponent. */
+    private Map<String, Object> jetStreamValues(ConfBlock block) {
+        String storeDirectory = String.valueOf(block.get("store_dir"));
+        Object fileLimit = block.get("max_file_store");
+        Object memoryLimit = block.get("max_memory_store");
+
+        Map<String, Object> merge = mergeValues("jetstream", block, "store_dir", "max_file_store", "max_memory_store");
+        if (storeDirectory.startsWith("/") && storeDirectory.contains(POD_NAME)) {
+            addSetting(merge, "jetstream_", "store_dir", storeDirectory);
         }
         for (String limit : List.of("max_file_store", "max_memory_store")) {
-            if (block.get(limit) instanceof PodSettings.Each perPod) {
-                put(merge, "jetstream_", limit, perPod);
+            if (block.get(limit) instanceof PodSettingsMerger.PerPod perPod) {
+                addSetting(merge, "jetstream_", limit, perPod);
             }
         }
-        String dir = relative ? "/data" : own ? directory.replaceFirst("/[^/]*\\$\\(.*", "") : directory;
-        Map<String, ?> store = fields("dir", dir, "", size);
-        Map<String, ?> inMemory = fields("enabled", true, "maxSize", memory instanceof Long ? memory.toString() : "");
-        List<?> unlimited = List.of(fields("op", "remove", "path", "/max_file_store"));
-        Map<String, ?> patch = file == null ? fields("patch", unlimited) : fields();
-        return fields("enabled", true, "fileStore", store, "memoryStore", inMemory, "merge", merge, "", patch);
+
+        var fileStore = new LinkedHashMap<String, Object>();
+        fileStore.put("dir", volumeDirectory(storeDirectory));
+        if (fileLimit instanceof Long bytes) {
+            fileStore.put("maxSize", bytes.toString());
+        }
+        var memoryStore = new LinkedHashMap<String, Object>();
+        memoryStore.put("enabled", true);
+        memoryStore.put("maxSize", memoryLimit instanceof Long bytes ? bytes.toString() : "");
+
+        var values = new LinkedHashMap<String, Object>();
+        values.put("enabled", true);
+        values.put("fileStore", fileStore);
+        values.put("memoryStore", memoryStore);
+        values.put("merge", merge);
+        if (fileLimit == null) {
+            // The chart would set a limit; without one in the topology, nats-server is to choose it.
+            values.put("patch", removalPatch("/max_file_store"));
+        }
+        return values;
     }
 
-    private Map<String, Object> inside(String path, ConfBlock block, String... without) {
-        var out = new LinkedHashMap<String, Object>();
+    /** Returns where the volume is mounted: the part of the store directory that is the same on all pods. */
+    private static String volumeDirectory(String storeDirectory) {
+        if (!storeDirectory.startsWith("/")) {
+            return "/data";
+        }
+        return storeDirectory.contains(POD_NAME) ? storeDirectory.replaceFirst("/[^/]*\\$\\(.*", "") : storeDirectory;
+    }
+
+    /** Converts the settings of a block for a {@code merge} key, which the chart adds to its own configuration. */
+    private Map<String, Object> mergeValues(String path, ConfBlock block, String... excluded) {
+        var merge = new LinkedHashMap<String, Object>();
         block.forEach((name, value) -> {
-            if (!List.of(without).contains(name)) {
-                put(out, path + "_", name, value);
+            if (!List.of(excluded).contains(name)) {
+                addSetting(merge, path + "_", name, value);
             }
         });
-        return out;
+        return merge;
     }
 
     /** Adds a setting. The chart puts included files beside the configuration. */
-    private void put(Map<String, Object> to, String path, String name, Object value) {
+    private void addSetting(Map<String, Object> merge, String path, String name, Object value) {
         if (name.equals("include")) {
-            to.put("$include", value.toString().replaceFirst("^(.*/)?", "./"));
+            merge.put("$include", value.toString().replaceFirst("^(.*/)?", "./"));
         } else {
-            to.put(name, value(path + name, value));
+            merge.put(name, toChartValue(path + name, value));
         }
     }
 
-    /** A value as the chart takes it. One that differs from pod to pod is a variable, since Kubernetes replaces names only there. */
-    private Object value(String path, Object value) {
+    /**
+     * Converts a value for the chart. One that differs between pods becomes a variable, because Kubernetes expands the
+     * pod name only in the environment.
+     */
+    private Object toChartValue(String path, Object value) {
         if (value instanceof Unset variable) {
             String name = variable.variable();
-            Map<String, ?> key = fields("name", secret("variables"), "key", name);
-            environment.put(name, fields("valueFrom", fields("secretKeyRef", key)));
+            var secretKeyRef = new LinkedHashMap<String, Object>();
+            secretKeyRef.put("name", secretName("variables"));
+            secretKeyRef.put("key", name);
+            environment.put(name, Map.of("valueFrom", Map.of("secretKeyRef", secretKeyRef)));
             return "<< $" + name + " >>";
         }
         if (value instanceof ConfBlock block) {
-            return inside(path, block);
+            return mergeValues(path, block);
         }
         if (value instanceof List<?> list) {
-            return list.stream().map(i -> value(path, i)).toList();
+            return list.stream().map(i -> toChartValue(path, i)).toList();
         }
-        if (value instanceof PodSettings.Each each) {
-            String name = variable(path, null);
+        if (value instanceof PodSettingsMerger.PerPod perPod) {
+            String name = chooseVariableName(path, null);
             environment.put(name, "$" + name + "_" + POD_NAME);
             for (int pod = 0; pod < pods; pod++) {
                 environment.put(
-                        name + "_" + release + "-" + pod, literal(each.values().get(pod)));
+                        name + "_" + release + "-" + pod,
+                        toLiteral(perPod.values().get(pod)));
             }
             return "<< $" + name + " >>";
         }
         if (!value.toString().contains(POD_NAME)) {
             return value;
         }
-        String text = literal(value);
-        String name = variable(path, text);
+        String text = toLiteral(value);
+        String name = chooseVariableName(path, text);
         environment.put(name, text);
         return "<< $" + name + " >>";
     }
 
-    /** A variable that is free, or has this value. */
-    private String variable(String path, @Nullable String text) {
+    /** Returns a variable name that is unused, or that already has this value. */
+    private String chooseVariableName(String path, @Nullable String text) {
         String first = path.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");
         String name = first;
         for (int i = 2; environment.containsKey(name) && !environment.get(name).equals(text); i++) {
@@ -309,20 +401,20 @@ public record HelmValues(
         return name;
     }
 
-    private static String literal(Object value) {
+    private static String toLiteral(Object value) {
         return value instanceof String text ? ConfText.quoted(text) : value.toString();
     }
 
-    /** The name of a secret that the release needs. */
-    private String secret(String purpose) {
+    /** Returns the name of a Kubernetes secret that the operator must create. */
+    private String secretName(String purpose) {
         return cluster.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-") + "-" + purpose;
     }
 
-    /** Adds the address that a block listens on, unless it is any. */
-    private void host(String path, ConfBlock block, Map<String, Object> merge) {
+    /** Adds the host that a block listens on, unless it is the wildcard address. */
+    private void addHost(String path, ConfBlock block, Map<String, Object> merge) {
         Object host = block.get("host");
         if (host != null && !host.equals("0.0.0.0")) {
-            put(merge, path, "host", host);
+            addSetting(merge, path, "host", host);
         }
     }
 

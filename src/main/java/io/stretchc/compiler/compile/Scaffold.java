@@ -1,7 +1,5 @@
 package io.stretchc.compiler.compile;
 
-import static io.stretchc.platform.json.JsonResult.fields;
-
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.Quorum;
@@ -9,32 +7,32 @@ import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
- * A first topology with comments, to start from.
+ * Generates a commented starter topology for {@code stretchc init}.
  *
- * @param sites names of the sites
- * @param serversPerSite number of servers in each site
- * @param version nats-server version
+ * @param cluster the name of the cluster
+ * @param sites the names of the sites
+ * @param version the nats-server version
  */
 public record Scaffold(String cluster, List<String> sites, int serversPerSite, String version) {
-    private static final int CLIENT = 4220;
-    private static final int CLUSTER = 6220;
-    private static final int MONITOR = 8220;
-    private static final int GROUP = 3;
+    private static final int FIRST_CLIENT_PORT = 4220;
+    private static final int FIRST_CLUSTER_PORT = 6220;
+    private static final int FIRST_MONITOR_PORT = 8220;
+    private static final int SERVERS_PER_GROUP = 3;
 
-    /** The topology as YAML. */
     public String render(Templates templates) {
-        boolean sync = ServerVersion.parse(version)
+        boolean hasSyncInterval = ServerVersion.parse(version)
                 .filter(v -> !ServerFact.SYNC_INTERVAL.isTrueFor(v))
                 .isEmpty();
         int replicas = sites.size() * serversPerSite >= 3 ? 3 : 1;
         return templates
                 .scaffold()
-                .render(fields(
+                .render(Map.of(
                         "cluster", cluster,
                         "version", version,
-                        "sync", sync,
+                        "sync", hasSyncInterval,
                         "count", Messages.count(sites.size(), "site"),
                         "sites", siteValues(),
                         "replicas", replicas,
@@ -42,51 +40,62 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
     }
 
     /**
-     * The servers with consecutive ports on one host. Counting round the sites, every three servers form a group for
-     * streams, so that no site has a whole group; servers left over join the last group.
+     * Returns the sites, whose servers have consecutive ports on one host. Taken round-robin from the sites, every
+     * three servers form a placement group, so that no site holds a complete group. Remaining servers join the last
+     * group.
      */
     private List<Object> siteValues() {
         var result = new ArrayList<Object>();
         int index = 0;
-        int groups = Math.max(1, sites.size() * serversPerSite / GROUP);
-        for (int s = 0; s < sites.size(); s++) {
-            String site = sites.get(s);
+        int groups = Math.max(1, sites.size() * serversPerSite / SERVERS_PER_GROUP);
+        for (int siteIndex = 0; siteIndex < sites.size(); siteIndex++) {
+            String site = sites.get(siteIndex);
             var servers = new ArrayList<Object>();
             for (int i = 1; i <= serversPerSite; i++, index++) {
-                servers.add(fields(
+                servers.add(Map.of(
                         "name", site + "_" + i,
-                        "client", CLIENT + index,
-                        "cluster", CLUSTER + index,
-                        "monitor", MONITOR + index,
-                        "group", 1 + Math.min(((i - 1) * sites.size() + s) / GROUP, groups - 1)));
+                        "client", FIRST_CLIENT_PORT + index,
+                        "cluster", FIRST_CLUSTER_PORT + index,
+                        "monitor", FIRST_MONITOR_PORT + index,
+                        "group", 1 + Math.min(((i - 1) * sites.size() + siteIndex) / SERVERS_PER_GROUP, groups - 1)));
             }
-            result.add(fields("name", site, "dc", s + 1, "servers", servers, "preferred", s == 0, "ready", ready(s)));
+            result.add(Map.of(
+                    "name",
+                    site,
+                    "dc",
+                    siteIndex + 1,
+                    "servers",
+                    servers,
+                    "preferred",
+                    siteIndex == 0,
+                    "ready",
+                    standbyLines(siteIndex)));
         }
         return result;
     }
 
     /**
-     * The servers that a site would keep ready for the loss of another, on this version; none where the other sites
-     * hold a majority. Their ports follow those of the servers.
+     * Returns the YAML lines for the standbys that a site needs on this version for the loss of the next site; none if
+     * the surviving sites keep the quorum. Their ports follow those of the servers.
      */
-    private List<String> ready(int site) {
-        int alive = (sites.size() - 1) * serversPerSite;
+    private List<String> standbyLines(int site) {
+        int survivors = (sites.size() - 1) * serversPerSite;
         int members = sites.size() * serversPerSite;
-        ServerVersion runs = ServerVersion.parse(version).orElse(null);
-        if (runs == null || sites.size() < 2 || alive >= Quorum.of(members)) {
+        ServerVersion parsedVersion = ServerVersion.parse(version).orElse(null);
+        if (parsedVersion == null || sites.size() < 2 || survivors >= Quorum.of(members)) {
             return List.of();
         }
-        Technique technique = Technique.bestOn(runs);
-        int needed = technique.serversNeeded(runs, members, alive);
-        String other = sites.get((site + 1) % sites.size());
+        Technique technique = Technique.bestOn(parsedVersion);
+        int needed = technique.serversNeeded(parsedVersion, members, survivors);
+        String nextSite = sites.get((site + 1) % sites.size());
         var lines = new ArrayList<String>();
         for (int i = 1; i <= needed; i++) {
             int port = members + site * needed + i - 1;
-            String who = technique == Technique.STAND_INS
-                    ? "for: " + other + "_" + i
+            String identity = technique == Technique.STAND_INS
+                    ? "for: " + nextSite + "_" + i
                     : "name: " + sites.get(site) + "_" + (serversPerSite + i);
-            lines.add("  - { " + who + ", ports: { client: " + (CLIENT + port) + ", cluster: " + (CLUSTER + port)
-                    + ", monitor: " + (MONITOR + port) + " } }");
+            lines.add("  - { " + identity + ", ports: { client: " + (FIRST_CLIENT_PORT + port) + ", cluster: "
+                    + (FIRST_CLUSTER_PORT + port) + ", monitor: " + (FIRST_MONITOR_PORT + port) + " } }");
         }
         if (!lines.isEmpty()) {
             lines.add(0, technique == Technique.STAND_INS ? "stand_ins:" : "arbiters:");

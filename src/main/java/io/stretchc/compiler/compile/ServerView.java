@@ -7,10 +7,10 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.GatewaySpec;
+import io.stretchc.language.topology.Limits;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.TlsBlock;
-import io.stretchc.platform.json.JsonResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,170 +19,212 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The values of the server template, as they stand in a configuration: texts in quotes. Absent ones are empty. */
+/**
+ * Builds the values for the template {@code server.conf.j2}. They are already in configuration syntax, with strings
+ * quoted. An absent value is the empty string, which the template treats as false.
+ */
 final class ServerView {
-    /** Blocks that listen. */
-    private static final List<String> BLOCKS = List.of("cluster", "leafnodes", "gateway", "websocket", "mqtt");
+    private static final List<String> LISTENER_BLOCKS = List.of("cluster", "leafnodes", "gateway", "websocket", "mqtt");
 
-    /** Those to which only servers connect, which always verify each other. */
-    private static final List<String> SERVERS = List.of("cluster", "gateway");
+    /** The listeners to which only servers connect. These always verify each other's certificates. */
+    private static final List<String> SERVER_ONLY_BLOCKS = List.of("cluster", "gateway");
 
     private final ClusterModel cluster;
-    private final Map<SiteName, String> accounts;
+    private final Map<SiteName, String> accountsBySite;
     private final String routes;
 
     /**
-     * A view of the servers of one cluster; the routes are written once for all of them.
+     * Creates the view for the servers of one cluster.
      *
-     * @param accounts the accounts of the sites that do not include those of all others
+     * @param accounts the rendered accounts of each site that does not include the shared {@code accounts.conf}
      */
     ServerView(ClusterModel cluster, Map<SiteName, String> accounts) {
         this.cluster = cluster;
-        this.accounts = accounts;
+        this.accountsBySite = accounts;
         this.routes = cluster.routes().stream()
                 .map(r -> "    " + ConfText.quoted("nats://" + r) + "\n")
                 .collect(Collectors.joining());
     }
 
-    Map<String, Object> of(ServerModel s) {
-        var v = new LinkedHashMap<String, Object>();
-        text(v, "name", s.name().text());
-        v.put("tags", ConfText.quoted(s.tags()));
-        put(v, "accounts", s.site() == null ? null : accounts.get(s.site()));
-        text(v, "listen", new HostPort(s.listen(), s.ports().client()).toString());
-        text(v, "advertise", advertised(s, s.ports().client()));
-        put(v, "monitor", monitor(s));
-        text(v, "base_path", s.monitoring().basePath());
-        JsonResult.fields("", s.limits())
-                .forEach((name, limit) -> put(v, name, limit instanceof Bytes b ? Long.toString(b.count()) : limit));
-        put(v, "tls", tls(cluster.tls().of("client"), s, true));
-        v.put("clustered", cluster.routed());
-        text(v, "cluster", cluster.name());
-        v.put("routes", routes);
-        String variable = RouteLogin.variable(s);
-        put(v, "route_variable", variable);
-        put(v, "route_form", variable == null ? null : RouteLogin.form(cluster.routes()));
-        v.put("jetstream", s.votes());
-        text(v, "store_dir", s.storeDir());
-        text(v, "domain", cluster.domain());
-        text(v, "unique_tag", cluster.uniqueTag().prefix());
-        text(v, "sync_interval", s.syncInterval());
-        text(v, "leaf_account", Objects.toString(cluster.leafAccount(), ""));
-        v.put("remotes", remotes(s));
+    Map<String, Object> of(ServerModel server) {
+        var values = new LinkedHashMap<String, Object>();
+        putQuoted(values, "name", server.name().text());
+        values.put("tags", ConfText.quoted(server.tags()));
+        put(values, "accounts", server.site() == null ? null : accountsBySite.get(server.site()));
+        putQuoted(values, "listen", new HostPort(server.listen(), server.ports().client()).toString());
+        putQuoted(values, "advertise", advertisedAddress(server, server.ports().client()));
+        put(values, "monitor", monitorSetting(server));
+        putQuoted(values, "base_path", server.monitoring().basePath());
+        putLimits(values, server.limits());
+        put(values, "tls", tlsValues(cluster.tls().of("client"), server, ClientVerification.AS_DECLARED));
+        values.put("clustered", cluster.hasRoutePort());
+        putQuoted(values, "cluster", cluster.name());
+        values.put("routes", routes);
+        String variable = RouteLogin.variable(server);
+        put(values, "route_variable", variable);
+        put(values, "route_form", variable == null ? null : RouteLogin.form(cluster.routes()));
+        values.put("jetstream", server.votes());
+        putQuoted(values, "store_dir", server.storeDir());
+        putQuoted(values, "domain", cluster.domain());
+        putQuoted(values, "unique_tag", cluster.uniqueTag().prefix());
+        putQuoted(values, "sync_interval", server.syncInterval());
+        putQuoted(values, "leaf_account", Objects.toString(cluster.leafAccount(), ""));
+        values.put("remotes", leafRemotes(server));
         GatewaySpec gateway = cluster.gateway();
-        v.put("reject_unknown_cluster", gateway != null && gateway.rejectUnknownCluster());
+        values.put("reject_unknown_cluster", gateway != null && gateway.rejectUnknownCluster());
         List<GatewaySpec.Remote> others = gateway == null ? List.of() : gateway.clusters();
-        v.put("gateways", others.stream().map(o -> other(o, s)).toList());
-        var extra = ExtraWriter.of(s.extra(), s);
-        v.put("extra", extra.top());
-        BLOCKS.forEach(block -> {
+        values.put(
+                "gateways", others.stream().map(o -> remoteGateway(o, server)).toList());
+        var extra = ExtraWriter.forServer(server.extra(), server);
+        values.put("extra", extra.topLevel());
+        LISTENER_BLOCKS.forEach(block -> {
             String purpose = block.equals("leafnodes") ? "leaf" : block;
-            Integer port = s.ports().byPurpose().get(purpose);
+            Integer port = server.ports().byPurpose().get(purpose);
             boolean undeclared = block.equals("gateway") && gateway == null;
-            text(v, block + "_listen", port == null || undeclared ? null : address(s, block, port));
-            text(v, block + "_advertise", advertised(s, port));
-            v.put("extra_" + block, extra.inside(block));
-            boolean listens = !SERVERS.contains(block);
-            put(v, block + "_tls", port == null ? null : tls(cluster.tls().of(purpose), s, listens));
+            putQuoted(
+                    values, block + "_listen", port == null || undeclared ? null : listenAddress(server, block, port));
+            putQuoted(values, block + "_advertise", advertisedAddress(server, port));
+            values.put("extra_" + block, extra.insideBlock(block));
+            ClientVerification verification = SERVER_ONLY_BLOCKS.contains(block)
+                    ? ClientVerification.NOT_CONFIGURABLE
+                    : ClientVerification.AS_DECLARED;
+            put(
+                    values,
+                    block + "_tls",
+                    port == null ? null : tlsValues(cluster.tls().of(purpose), server, verification));
         });
-        v.put("extra_jetstream", extra.inside("jetstream"));
-        return v;
+        values.put("extra_jetstream", extra.insideBlock("jetstream"));
+        return values;
     }
 
-    /** The clusters to which the server connects as a leaf node: the backbone, and those of others. */
-    private List<Object> remotes(ServerModel s) {
+    private static void putLimits(Map<String, Object> values, Limits limits) {
+        putBytes(values, "max_memory_store", limits.maxMemoryStore());
+        putBytes(values, "max_file_store", limits.maxFileStore());
+        put(values, "max_connections", limits.maxConnections());
+        putBytes(values, "max_payload", limits.maxPayload());
+        putBytes(values, "max_pending", limits.maxPending());
+    }
+
+    /** Returns the leaf connections of a server: to the backbone, and to hubs outside the topology. */
+    private List<Object> leafRemotes(ServerModel server) {
         var remotes = new ArrayList<Object>();
-        for (ClusterModel.LeafRemote r : cluster.remotes()) {
-            String scheme = r.tls() ? "tls://" : "nats-leaf://";
-            var remote = remote(s, r.account(), urls(scheme, r.addresses()), r.credsFile());
-            put(remote, "nkey", r.nkeyFile() == null ? null : ConfText.key("../" + s.named(r.nkeyFile())));
-            put(remote, "tls", r.tls() ? tls(cluster.tls().of("leaf"), s, false) : null);
-            remotes.add(remote);
+        for (ClusterModel.LeafRemote remote : cluster.remotes()) {
+            String scheme = remote.tls() ? "tls://" : "nats-leaf://";
+            var values =
+                    leafRemote(server, remote.account(), quotedUrls(scheme, remote.addresses()), remote.credsFile());
+            if (remote.nkeyFile() != null) {
+                put(values, "nkey", ConfText.quotedName("../" + server.named(remote.nkeyFile())));
+            }
+            if (remote.tls()) {
+                put(values, "tls", tlsValues(cluster.tls().of("leaf"), server, ClientVerification.NOT_CONFIGURABLE));
+            }
+            remotes.add(values);
         }
-        cluster.access().hubs().forEach(h -> remotes.add(remote(s, h.account(), urls("", h.urls()), h.credsFile())));
+        cluster.access()
+                .hubs()
+                .forEach(hub ->
+                        remotes.add(leafRemote(server, hub.account(), quotedUrls("", hub.urls()), hub.credsFile())));
         return remotes;
     }
 
-    private static Map<String, Object> remote(
-            ServerModel s, AccountName account, List<String> urls, @Nullable String credentials) {
-        var v = new LinkedHashMap<String, Object>();
-        v.put("nkey", "");
-        v.put("tls", "");
-        v.put("urls", urls);
-        text(v, "account", account.text());
-        text(v, "credentials", credentials == null ? null : s.named(credentials));
-        return v;
+    private static Map<String, Object> leafRemote(
+            ServerModel server, AccountName account, List<String> urls, @Nullable String credentials) {
+        var values = new LinkedHashMap<String, Object>();
+        values.put("nkey", "");
+        values.put("tls", "");
+        values.put("urls", urls);
+        putQuoted(values, "account", account.text());
+        putQuoted(values, "credentials", credentials == null ? null : server.named(credentials));
+        return values;
     }
 
-    private static List<String> urls(String scheme, List<?> addresses) {
+    private static List<String> quotedUrls(String scheme, List<?> addresses) {
         return addresses.stream().map(a -> ConfText.quoted(scheme + a)).toList();
     }
 
-    private static Map<String, Object> other(GatewaySpec.Remote cluster, ServerModel s) {
-        var v = new LinkedHashMap<String, Object>();
-        text(v, "name", cluster.name());
-        put(v, "variable", RouteLogin.variable(s, cluster.name()));
-        v.put("form", RouteLogin.form(cluster.hosts()));
-        v.put("urls", urls("nats://", cluster.hosts()));
-        put(v, "tls", tls(cluster.tls(), s, false));
-        return v;
+    private static Map<String, Object> remoteGateway(GatewaySpec.Remote cluster, ServerModel server) {
+        var values = new LinkedHashMap<String, Object>();
+        putQuoted(values, "name", cluster.name());
+        put(values, "variable", RouteLogin.variable(server, cluster.name()));
+        values.put("form", RouteLogin.form(cluster.hosts()));
+        values.put("urls", quotedUrls("nats://", cluster.hosts()));
+        put(values, "tls", tlsValues(cluster.tls(), server, ClientVerification.NOT_CONFIGURABLE));
+        return values;
     }
 
     /**
-     * The address on which a block listens: a host of its own in the extra settings, or that of the server. The port for routes
-     * can be another one than that under which the others reach the server, as with containers.
+     * Returns the address that a block listens on: the host from its extra settings, or that of the server. The route
+     * port may differ from the one that peers connect to, as with containers.
      */
-    private static String address(ServerModel s, String block, int port) {
-        Setting.Block own = s.extra().block(block);
-        String host = own.get("host") instanceof Setting.Text t ? s.named(t.value()) : s.listen();
-        int inner = block.equals("cluster") && own.get("port") instanceof Setting.Literal p
-                ? Integer.parseInt(p.value())
+    private static String listenAddress(ServerModel server, String block, int port) {
+        Setting.Block extraBlock = server.extra().block(block);
+        String host =
+                extraBlock.get("host") instanceof Setting.Text text ? server.named(text.value()) : server.listen();
+        int listenPort = block.equals("cluster") && extraBlock.get("port") instanceof Setting.Literal literal
+                ? Integer.parseInt(literal.value())
                 : port;
-        return new HostPort(host, inner).toString();
+        return new HostPort(host, listenPort).toString();
     }
 
-    /** The setting that opens monitoring; null where it is not open. */
-    private static @Nullable String monitor(ServerModel s) {
-        Integer port = s.ports().monitor();
-        String listen = s.monitoring().listen();
-        return port == null
-                ? null
-                : listen == null
-                        ? "http_port: " + port
-                        : "http: " + ConfText.quoted(new HostPort(listen, port).toString());
-    }
-
-    /** The address announced to others; null where nats-server chooses it. */
-    private static @Nullable String advertised(ServerModel s, @Nullable Integer port) {
-        return port == null || !s.advertise() ? null : new HostPort(s.host(), port).toString();
-    }
-
-    /** A TLS block. {@code listens} is true where the server decides whether clients must present a certificate. */
-    private static @Nullable Object tls(@Nullable TlsBlock t, ServerModel s, boolean listens) {
-        if (t == null) {
+    /** Returns the line that enables monitoring, or null if the server has no monitoring port. */
+    private static @Nullable String monitorSetting(ServerModel server) {
+        Integer port = server.ports().monitor();
+        if (port == null) {
             return null;
         }
-        var v = new LinkedHashMap<String, Object>();
-        text(v, "cert_file", s.named(t.certFile()));
-        text(v, "key_file", s.named(t.keyFile()));
-        text(v, "ca_file", t.caFile());
-        v.put("verify", listens && t.verify());
-        v.put("verify_and_map", listens && t.verifyAndMap());
-        // A bare number means seconds; with a unit the value is quoted, since the server reads an unquoted `5m` as
+        String listen = server.monitoring().listen();
+        return listen == null
+                ? "http_port: " + port
+                : "http: " + ConfText.quoted(new HostPort(listen, port).toString());
+    }
+
+    /** Returns the address to advertise, or null if nats-server is to choose it. */
+    private static @Nullable String advertisedAddress(ServerModel server, @Nullable Integer port) {
+        return port == null || !server.advertise() ? null : new HostPort(server.host(), port).toString();
+    }
+
+    /** Whether {@code verify} and {@code verify_and_map} apply to a TLS block. */
+    private enum ClientVerification {
+        /** A listener that decides whether its clients must present a certificate. */
+        AS_DECLARED,
+        /** An outbound connection, or a listener for routes or gateways, which always verifies. */
+        NOT_CONFIGURABLE
+    }
+
+    private static @Nullable Object tlsValues(
+            @Nullable TlsBlock tls, ServerModel server, ClientVerification verification) {
+        if (tls == null) {
+            return null;
+        }
+        var values = new LinkedHashMap<String, Object>();
+        putQuoted(values, "cert_file", server.named(tls.certFile()));
+        putQuoted(values, "key_file", server.named(tls.keyFile()));
+        putQuoted(values, "ca_file", tls.caFile());
+        boolean configurable = verification == ClientVerification.AS_DECLARED;
+        values.put("verify", configurable && tls.verify());
+        values.put("verify_and_map", configurable && tls.verifyAndMap());
+        // A bare number means seconds. A value with a unit needs quotes: the server reads an unquoted `5m` as
         // 5,000,000.
-        String timeout = t.timeout();
-        boolean unit = timeout != null && timeout.chars().anyMatch(Character::isLetter);
-        put(v, "timeout", unit ? ConfText.quoted(String.valueOf(timeout)) : timeout);
-        v.put("handshake_first", t.handshakeFirst());
-        v.put("extra", ExtraWriter.of(t.extra(), s).lines());
-        return v;
+        String timeout = tls.timeout();
+        if (timeout != null && timeout.chars().anyMatch(Character::isLetter)) {
+            putQuoted(values, "timeout", timeout);
+        } else {
+            put(values, "timeout", timeout);
+        }
+        values.put("handshake_first", tls.handshakeFirst());
+        values.put("extra", ExtraWriter.forServer(tls.extra(), server).lines());
+        return values;
     }
 
-    private static void text(Map<String, Object> v, String key, @Nullable String value) {
-        v.put(key, value == null || value.isEmpty() ? "" : ConfText.quoted(value));
+    private static void putBytes(Map<String, Object> values, String key, @Nullable Bytes bytes) {
+        put(values, key, bytes == null ? null : Long.toString(bytes.count()));
     }
 
-    private static void put(Map<String, Object> v, String key, @Nullable Object value) {
-        v.put(key, value == null ? "" : value);
+    private static void putQuoted(Map<String, Object> values, String key, @Nullable String value) {
+        values.put(key, value == null || value.isEmpty() ? "" : ConfText.quoted(value));
+    }
+
+    private static void put(Map<String, Object> values, String key, @Nullable Object value) {
+        values.put(key, value == null ? "" : value);
     }
 }

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 /**
  * A difference between two compiled configurations of a server.
  *
- * @param name the setting as the configuration has it, such as {@code accounts.SHOP.jetstream.max_file}
- * @param kind the same with {@code *} for each name that a user chose: {@code accounts.*.jetstream.max_file}
- * @param before the old value, of a list only what is no longer in it; empty if there was none, or if it is a block
- * @param after the new value, of a list only what is new in it; empty if there is none, or if it is a block
+ * @param name the path of the setting, such as {@code accounts.SHOP.jetstream.max_file}
+ * @param kind the path with {@code *} for each name that a user chose, such as {@code accounts.*.jetstream.max_file}
+ * @param before the old value, or the removed items of a list; empty if there was none, or if it is a block
+ * @param after the new value, or the added items of a list; empty if there is none, or if it is a block
  */
 public record SettingChange(
         @JsonProperty("name") String name,
@@ -22,22 +22,22 @@ public record SettingChange(
         @JsonProperty("before") String before,
         @JsonProperty("after") String after) {
     private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,17}");
-    private static final Pattern SIZE =
+    private static final Pattern SIZE_SETTING =
             Pattern.compile("(max_(memory|file)(_store)?|max_payload|max_pending|max_bytes|max_msg_size)$");
-    private static final Pattern TIME = Pattern.compile("(max_age|duplicate_window)$");
+    private static final Pattern DURATION_SETTING = Pattern.compile("(max_age|duplicate_window)$");
 
-    /** The change of a setting in whose name no user has a part. */
+    /** Returns the change of a setting whose path contains no name that a user chose. */
     public static SettingChange changed(String name, String before, String after) {
         return new SettingChange(name, name, How.CHANGED, before, after);
     }
 
-    /** One of the values as a topology has it: a size or a time in its greatest whole unit. */
+    /** Formats the old or new value as a topology would: a size or duration in its largest exact unit. */
     public String written(String value) {
         boolean number = NUMBER.matcher(value).matches();
-        if (number && SIZE.matcher(name).find()) {
+        if (number && SIZE_SETTING.matcher(name).find()) {
             return Numbers.size(Long.parseLong(value));
         }
-        if (number && TIME.matcher(name).find()) {
+        if (number && DURATION_SETTING.matcher(name).find()) {
             return Numbers.inUnits(
                     Long.parseLong(value),
                     List.of(1_000_000, 1000, 60, 60, 24),
@@ -46,29 +46,31 @@ public record SettingChange(
         return value;
     }
 
-    /** What became of it, in words, such as {@code `max_payload` is new: `2MB`}. */
+    /** Describes the change, as in {@code `max_payload` is new: `2MB`}. */
     public String told() {
         String setting = Messages.of(name);
-        String old = quoted(written(before));
-        String now = quoted(written(after));
+        String oldValue = quoted(written(before));
+        String newValue = quoted(written(after));
         return switch (how) {
-            case ADDED -> setting + " is new" + (now.isEmpty() ? "" : ": " + now);
-            case REMOVED -> setting + " is gone" + (old.isEmpty() ? "" : ": " + old);
-            case RAISED, LOWERED, CHANGED ->
-                old.isEmpty() && now.isEmpty()
-                        ? setting + " is in another order"
-                        : setting
-                                + (old.isEmpty()
-                                        ? " gets " + now
-                                        : now.isEmpty() ? " loses " + old : " " + old + " → " + now);
+            case ADDED -> setting + " is new" + (newValue.isEmpty() ? "" : ": " + newValue);
+            case REMOVED -> setting + " is gone" + (oldValue.isEmpty() ? "" : ": " + oldValue);
+            case RAISED, LOWERED, CHANGED -> setting + describeModification(oldValue, newValue);
         };
+    }
+
+    /** A value is empty here if the setting is a list that gains or loses no item. */
+    private static String describeModification(String oldValue, String newValue) {
+        if (oldValue.isEmpty()) {
+            return newValue.isEmpty() ? " is in another order" : " gets " + newValue;
+        }
+        return newValue.isEmpty() ? " loses " + oldValue : " " + oldValue + " → " + newValue;
     }
 
     private static String quoted(String value) {
         return value.isEmpty() ? "" : Messages.of(value);
     }
 
-    /** What became of a setting. */
+    /** How a setting changed. */
     public enum How {
         @JsonProperty("added")
         ADDED,
@@ -83,7 +85,7 @@ public record SettingChange(
         @JsonProperty("changed")
         CHANGED;
 
-        /** It in a sentence. */
+        /** Returns the word for the change in messages. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }

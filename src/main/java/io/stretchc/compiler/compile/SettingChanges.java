@@ -9,6 +9,7 @@ import io.stretchc.language.diag.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,18 +21,18 @@ import org.jspecify.annotations.Nullable;
  * files other than {@code accounts.conf} are compared by their names, since only the server knows what they contain.
  */
 public final class SettingChanges {
-    /** The settings that tell the blocks of a list apart. */
+    /** The settings that identify a block within a list, in order of precedence. */
     public static final List<String> IDENTITIES = List.of("user", "nkey", "name", "account");
 
-    private final List<SettingChange> found = new ArrayList<>();
+    private final List<SettingChange> changes = new ArrayList<>();
 
     private SettingChanges() {}
 
     /**
-     * Reads a configuration.
+     * Parses a compiled configuration, leaving its environment variables unresolved.
      *
-     * @param server text of the configuration
-     * @param accounts text that it includes as {@code accounts.conf}
+     * @param server the text of the configuration
+     * @param accounts the text that it includes as {@code accounts.conf}
      */
     public static ConfBlock read(String server, String accounts) {
         try {
@@ -41,10 +42,10 @@ public final class SettingChanges {
         }
     }
 
-    /** The environment variables that a configuration takes values from. */
+    /** Returns the unresolved environment variables of a configuration. */
     public static SortedSet<String> variables(ConfBlock configuration) {
         var variables = new TreeSet<String>();
-        configuration.visit((around, name, value) -> {
+        configuration.visit((parent, name, value) -> {
             if (value instanceof Unset unset) {
                 variables.add(unset.variable());
             }
@@ -52,59 +53,60 @@ public final class SettingChanges {
         return variables;
     }
 
-    /** The differences, ordered by name. */
+    /** Returns the differences, ordered by setting. */
     public static List<SettingChange> between(ConfBlock before, ConfBlock after) {
-        var changes = new SettingChanges();
-        changes.blocks(before, after, "", "");
-        return changes.found;
+        var comparison = new SettingChanges();
+        comparison.compareBlocks(before, after, "", "");
+        return comparison.changes;
     }
 
-    private void blocks(Map<?, ?> before, Map<?, ?> after, String name, String kind) {
+    private void compareBlocks(Map<?, ?> before, Map<?, ?> after, String name, String kind) {
         var keys = new TreeSet<String>();
         before.keySet().forEach(k -> keys.add(k.toString()));
         after.keySet().forEach(k -> keys.add(k.toString()));
         for (String key : keys) {
-            value(
-                    before.get(key),
-                    after.get(key),
-                    name + key,
-                    kind + (kind.equals("accounts.") || kind.endsWith("mappings.") ? "*" : key));
+            boolean namedByUser = kind.equals("accounts.") || kind.endsWith("mappings.");
+            compareValues(before.get(key), after.get(key), name + key, kind + (namedByUser ? "*" : key));
         }
     }
 
-    private void value(@Nullable Object before, @Nullable Object after, String name, String kind) {
+    private void compareValues(@Nullable Object before, @Nullable Object after, String name, String kind) {
         if (before == null || after == null) {
-            found.add(new SettingChange(
-                    name, kind, before == null ? How.ADDED : How.REMOVED, text(before, name), text(after, name)));
+            changes.add(new SettingChange(
+                    name,
+                    kind,
+                    before == null ? How.ADDED : How.REMOVED,
+                    displayText(before, name),
+                    displayText(after, name)));
         } else if (before.equals(after)) {
             return;
-        } else if (before instanceof Map<?, ?> a && after instanceof Map<?, ?> b) {
-            blocks(a, b, name + ".", kind + ".");
-        } else if (before instanceof List<?> a && after instanceof List<?> b) {
-            lists(a, b, name, kind);
+        } else if (before instanceof Map<?, ?> oldValue && after instanceof Map<?, ?> newValue) {
+            compareBlocks(oldValue, newValue, name + ".", kind + ".");
+        } else if (before instanceof List<?> oldList && after instanceof List<?> newList) {
+            compareLists(oldList, newList, name, kind);
         } else {
             How how = How.CHANGED;
-            if (before instanceof Long a && after instanceof Long b) {
-                how = b > a ? How.RAISED : How.LOWERED;
+            if (before instanceof Long oldNumber && after instanceof Long newNumber) {
+                how = newNumber > oldNumber ? How.RAISED : How.LOWERED;
             }
-            found.add(new SettingChange(name, kind, how, text(before, name), text(after, name)));
+            changes.add(new SettingChange(name, kind, how, displayText(before, name), displayText(after, name)));
         }
     }
 
-    private void lists(List<?> before, List<?> after, String name, String kind) {
-        Map<String, Object> a = byIdentity(before);
-        Map<String, Object> b = byIdentity(after);
-        if (a != null && b != null) {
-            var keys = new TreeSet<>(a.keySet());
-            keys.addAll(b.keySet());
-            keys.forEach(k -> value(a.get(k), b.get(k), name + "." + k, kind + ".*"));
+    private void compareLists(List<?> before, List<?> after, String name, String kind) {
+        Map<String, Object> oldItems = indexByIdentity(before);
+        Map<String, Object> newItems = indexByIdentity(after);
+        if (oldItems != null && newItems != null) {
+            var keys = new TreeSet<>(oldItems.keySet());
+            keys.addAll(newItems.keySet());
+            keys.forEach(k -> compareValues(oldItems.get(k), newItems.get(k), name + "." + k, kind + ".*"));
             return;
         }
-        found.add(new SettingChange(name, kind, How.CHANGED, without(before, after), without(after, before)));
+        changes.add(new SettingChange(name, kind, How.CHANGED, itemsOnlyIn(before, after), itemsOnlyIn(after, before)));
     }
 
-    /** The items of a list of blocks by what identifies them; null if they are no blocks, or two are alike in that. */
-    private static @Nullable Map<String, Object> byIdentity(List<?> items) {
+    /** Indexes a list of blocks by their identity; returns null if an item is not a block or has no unique identity. */
+    private static @Nullable Map<String, Object> indexByIdentity(List<?> items) {
         var map = new TreeMap<String, Object>();
         for (Object item : items) {
             if (!(item instanceof Map<?, ?> block)) {
@@ -112,7 +114,7 @@ public final class SettingChanges {
             }
             Object identity = IDENTITIES.stream()
                     .map(block::get)
-                    .filter(java.util.Objects::nonNull)
+                    .filter(Objects::nonNull)
                     .findFirst()
                     .orElse(null);
             if (identity == null || map.put(identity.toString(), block) != null) {
@@ -122,20 +124,20 @@ public final class SettingChanges {
         return map;
     }
 
-    private static String without(List<?> items, List<?> others) {
+    private static String itemsOnlyIn(List<?> items, List<?> others) {
         return items.stream()
                 .filter(i -> !others.contains(i))
-                .map(i -> text(i, ""))
+                .map(i -> displayText(i, ""))
                 .collect(Collectors.joining(", "));
     }
 
-    private static String text(@Nullable Object value, String name) {
+    private static String displayText(@Nullable Object value, String name) {
         if (value == null || value instanceof Map) {
             return "";
         }
         if (Secrets.namesSecret(name.substring(name.lastIndexOf('.') + 1)) || Secrets.looksSecret(value.toString())) {
             return "(not shown)";
         }
-        return value instanceof List<?> list ? without(list, List.of()) : value.toString();
+        return value instanceof List<?> list ? itemsOnlyIn(list, List.of()) : value.toString();
     }
 }

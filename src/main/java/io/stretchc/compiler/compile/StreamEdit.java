@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the values that must change for a stream to match its declaration. {@code plan}, {@code drift} and {@code diff} all
- * use it. Placement and number of replicas are not its subject.
+ * Finds the values that must change for a stream to match its declaration. {@code plan}, {@code drift} and {@code diff}
+ * all use it. It ignores the placement and the number of replicas.
  *
  * <p>A value that the topology states is always compared, even if it is the default. For an omitted key there are two
  * rules. Limits, policies, the description, the mirror, sources and their filters, {@code republish} and {@code
@@ -71,13 +71,13 @@ public final class StreamEdit {
         current = new StreamSettings(config);
         target = new StreamSettings(config);
         declared = declaration(spec);
-        stated = spec.config().statedKeys().stream().map(StreamRequest::named).toList();
+        stated = spec.config().statedKeys().stream().map(StreamRequest::apiName).toList();
     }
 
     /**
-     * The changes, ordered by setting.
+     * Returns the changes, ordered by setting.
      *
-     * @param config the configuration that the stream has
+     * @param config the current configuration of the stream, as JSON
      * @param dropped the result of {@link #droppedSettings}; empty if the previous topology is unknown
      */
     public static List<StreamSettingChange> changes(String config, StreamSpec spec, Collection<String> dropped) {
@@ -100,7 +100,7 @@ public final class StreamEdit {
     public static String apply(String config, List<StreamSettingChange> changes) {
         var settings = new StreamSettings(config);
         changes.forEach(change -> settings.set(change.setting(), change.newValue()));
-        return settings.json();
+        return settings.toJson();
     }
 
     private static StreamSettings declaration(StreamSpec spec) {
@@ -120,10 +120,10 @@ public final class StreamEdit {
     }
 
     private List<StreamSettingChange> findChanges() {
-        RESET_IF_OMITTED.forEach(setting -> want(setting, declared.get(setting)));
-        FLAGS.forEach(flag -> wantIfManaged(flag, BooleanNode.FALSE));
-        wantIfManaged(COMPRESSION, TextNode.valueOf("none"));
-        wantIfManaged(FIRST_SEQ, ABSENT);
+        RESET_IF_OMITTED.forEach(setting -> setTarget(setting, declared.get(setting)));
+        FLAGS.forEach(flag -> setTargetIfManaged(flag, BooleanNode.FALSE));
+        setTargetIfManaged(COMPRESSION, TextNode.valueOf("none"));
+        setTargetIfManaged(FIRST_SEQ, ABSENT);
         mergeDescription();
         mergeMetadata();
         mergeMirror();
@@ -131,21 +131,21 @@ public final class StreamEdit {
         mergeSubjects();
         mergeDuplicateWindow();
         return compared.stream()
-                .filter(setting -> !StreamSettings.equivalent(setting, current.get(setting), target.get(setting)))
+                .filter(setting -> !StreamSettings.areEquivalent(setting, current.get(setting), target.get(setting)))
                 .map(setting -> StreamSettingChange.of(setting, current.get(setting), target.get(setting)))
                 .toList();
     }
 
-    private void want(String setting, JsonNode value) {
+    private void setTarget(String setting, JsonNode value) {
         compared.add(setting);
         target.set(setting, value);
     }
 
-    private void wantIfManaged(String setting, JsonNode defaultValue) {
+    private void setTargetIfManaged(String setting, JsonNode defaultValue) {
         if (declared.has(setting)) {
-            want(setting, declared.get(setting));
+            setTarget(setting, declared.get(setting));
         } else if (stated.contains(setting) || dropped.contains(setting)) {
-            want(setting, defaultValue);
+            setTarget(setting, defaultValue);
         }
     }
 
@@ -156,38 +156,40 @@ public final class StreamEdit {
                 || text.equals(JsonRedaction.PLACEHOLDER)
                 || JsonRedaction.PLACEHOLDER.equals(spec.config().description());
         if (declared.has(DESCRIPTION) || !undeclarable) {
-            want(DESCRIPTION, declared.get(DESCRIPTION));
+            setTarget(DESCRIPTION, declared.get(DESCRIPTION));
         }
     }
 
     private void mergeMetadata() {
         dropped.stream()
                 .filter(setting -> StreamSettings.field(setting).equals(StreamSettings.METADATA))
-                .forEach(setting -> want(setting, ABSENT));
-        declared.metadataSettings().forEach(setting -> want(setting, declared.get(setting)));
+                .forEach(setting -> setTarget(setting, ABSENT));
+        declared.metadataSettings().forEach(setting -> setTarget(setting, declared.get(setting)));
     }
 
     private void mergeMirror() {
         JsonNode mirror = declared.get(StreamRequest.MIRROR);
         StreamSpec.Origin origin = spec.config().mirror();
         if (origin != null) {
-            want(
+            setTarget(
                     StreamRequest.MIRROR,
                     mergeOrigin(StreamRequest.MIRROR, current.get(StreamRequest.MIRROR), mirror, origin));
         } else if (current.has(StreamRequest.MIRROR)) {
-            want(StreamRequest.MIRROR, ABSENT);
-            want(MIRROR_DIRECT, BooleanNode.FALSE); // nats-server refuses it without a mirror
+            setTarget(StreamRequest.MIRROR, ABSENT);
+            setTarget(MIRROR_DIRECT, BooleanNode.FALSE); // nats-server refuses it without a mirror
         }
     }
 
     private void mergeSources() {
         current.sourceSettings().stream()
                 .filter(setting -> !declared.has(setting))
-                .forEach(setting -> want(setting, ABSENT));
+                .forEach(setting -> setTarget(setting, ABSENT));
         declared.sourceSettings().forEach(this::mergeSourcesNamed);
     }
 
-    /** A stream can source another one several times. Entries that already match are paired first, the others in order. */
+    /**
+     * A stream can source another one several times. Entries that already match are paired first, the others in order.
+     */
     private void mergeSourcesNamed(String setting) {
         String name = StreamSettings.key(setting);
         List<JsonNode> requests = declared.sources(name);
@@ -201,8 +203,8 @@ public final class StreamEdit {
             JsonNode request = requests.get(i);
             StreamSpec.Origin origin = origins.get(i);
             Optional<JsonNode> match = unpaired.stream()
-                    .filter(source ->
-                            StreamSettings.equivalent(setting, source, mergeOrigin(setting, source, request, origin)))
+                    .filter(source -> StreamSettings.areEquivalent(
+                            setting, source, mergeOrigin(setting, source, request, origin)))
                     .findFirst();
             if (match.isPresent()) {
                 unpaired.remove(match.get());
@@ -215,7 +217,7 @@ public final class StreamEdit {
             JsonNode source = unpaired.isEmpty() ? ABSENT : unpaired.remove(0);
             merged.add(mergeOrigin(setting, source, requests.get(i), origins.get(i)));
         }
-        want(setting, StreamSettings.asValue(merged));
+        setTarget(setting, StreamSettings.asValue(merged));
     }
 
     /** Gives a mirror or source its declared fields, and keeps the others. */
@@ -233,7 +235,7 @@ public final class StreamEdit {
             fields.add(EXTERNAL);
         }
         fields.stream()
-                .filter(field -> !StreamSettings.equivalent(field, existing.path(field), request.path(field)))
+                .filter(field -> !StreamSettings.areEquivalent(field, existing.path(field), request.path(field)))
                 .forEach(field -> StreamSettings.setField(merged, field, request.path(field)));
         return merged;
     }
@@ -251,28 +253,30 @@ public final class StreamEdit {
 
     /** nats-server gives a stream without subjects, mirror and sources its name as the subject. */
     private void mergeSubjects() {
-        wantIfManaged(SUBJECTS, ABSENT);
+        setTargetIfManaged(SUBJECTS, ABSENT);
         boolean hadInput = current.has(SUBJECTS)
                 || current.has(StreamRequest.MIRROR)
                 || !current.sourceSettings().isEmpty();
         if (hadInput && !target.has(SUBJECTS) && spec.config().origins().isEmpty()) {
-            want(SUBJECTS, JsonNodeFactory.instance.arrayNode().add(spec.name().text()));
+            setTarget(
+                    SUBJECTS,
+                    JsonNodeFactory.instance.arrayNode().add(spec.name().text()));
         }
     }
 
-    /** nats-server refuses a duplicate window that is longer than {@code max_age}, so an undeclared one shrinks with it. */
+    /** nats-server rejects a duplicate window above {@code max_age}, so an undeclared window shrinks with it. */
     private void mergeDuplicateWindow() {
         if (declared.has(DUPLICATE_WINDOW)) {
-            want(DUPLICATE_WINDOW, declared.get(DUPLICATE_WINDOW));
+            setTarget(DUPLICATE_WINDOW, declared.get(DUPLICATE_WINDOW));
             return;
         }
         boolean reset = stated.contains(DUPLICATE_WINDOW) || dropped.contains(DUPLICATE_WINDOW);
         if (reset && current.has(DUPLICATE_WINDOW)) {
-            want(DUPLICATE_WINDOW, LongNode.valueOf(DEFAULT_DUPLICATE_WINDOW));
+            setTarget(DUPLICATE_WINDOW, LongNode.valueOf(DEFAULT_DUPLICATE_WINDOW));
         }
         if (target.has("max_age")
                 && target.get(DUPLICATE_WINDOW).asLong() > target.get("max_age").asLong()) {
-            want(DUPLICATE_WINDOW, target.get("max_age"));
+            setTarget(DUPLICATE_WINDOW, target.get("max_age"));
         }
     }
 }

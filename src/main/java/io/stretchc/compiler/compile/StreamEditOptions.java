@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Translates changes into options of {@code nats stream edit} (0.5.1). That command reads the current configuration itself,
- * so a runbook needs no copy of it that could be stale or redacted.
+ * Translates changes into options of {@code nats stream edit} (0.5.1). That command reads the current configuration
+ * itself, so a runbook needs no copy of it that could be stale or redacted.
  */
 public final class StreamEditOptions {
     private StreamEditOptions() {}
 
-    /** The options; empty if one of the changes has none. {@code --metadata} is never used: it replaces all keys. */
+    /** Returns the options, or empty if a change has none. {@code --metadata} is never used: it replaces all keys. */
     public static Optional<List<String>> of(List<StreamSettingChange> changes) {
         var options = new ArrayList<String>();
         for (StreamSettingChange change : changes) {

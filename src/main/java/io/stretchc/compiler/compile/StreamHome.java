@@ -1,8 +1,10 @@
 package io.stretchc.compiler.compile;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,86 +14,88 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
- * The placement and the number of replicas that belong to a stream for which the topology declares none. A plan that changes them
- * notes the former ones in the stream's metadata, so that a later plan can bring them back, from any machine. The note also has
- * what the stream was given. If it has something else now, somebody has changed it since, and the note says nothing any more.
+ * The original placement and number of replicas of a stream for which the topology declares none.
+ *
+ * <p>A plan that changes them records the original values in the stream's metadata, so that a later plan can restore
+ * them from any machine. It also records the values that it assigned. If the stream has other values now, someone has
+ * changed it since, and the record is void.
  */
 public final class StreamHome {
-    private static final String FORMER = "stretchc.former_";
-    private static final String GIVEN = "stretchc.given_";
-    /** The start of the keys that servers write themselves, from 2.11 on. */
-    private static final String RESERVED = "_nats.";
+    private static final String ORIGINAL_PREFIX = "stretchc.former_";
+    private static final String ASSIGNED_PREFIX = "stretchc.given_";
+    /** The prefix of the metadata keys that nats-server writes itself (2.11 and later). */
+    private static final String SERVER_PREFIX = "_nats.";
 
     private StreamHome() {}
 
     /**
-     * Returns whether plans note the placement of a stream: not if the topology declares one, nor up to 2.9, where streams have no
-     * metadata.
+     * Returns whether plans record the original placement of a stream. They do not if the topology declares one, or on
+     * 2.9, where streams have no metadata.
      */
-    public static boolean noted(boolean placed, ServerVersion version) {
-        return !placed && ServerFact.STREAM_SETTINGS_OF_2_10.isTrueFor(version);
+    public static boolean noted(boolean hasDeclaredPlacement, ServerVersion version) {
+        return !hasDeclaredPlacement && ServerFact.STREAM_SETTINGS_OF_2_10.isTrueFor(version);
     }
 
     /**
-     * The tags of the placement from which a plan moved the stream, empty for anywhere. No value if no plan did, or if the
-     * stream was placed anew since.
+     * Returns the placement tags from which a plan moved the stream; an empty list means any server. The result is
+     * absent if no plan moved it, or if its placement has changed since.
      *
      * @param config the stream's configuration, as its leader reports it
      */
     public static Optional<List<String>> of(String config) {
-        return noted(config, "tags", (has, given) -> Tag.same(tags(given), tags(has)))
+        return findRecorded(config, "tags", (current, assigned) -> Tag.same(tags(assigned), tags(current)))
                 .map(StreamHome::tags);
     }
 
-    /** The number of replicas from which a plan scaled the stream. No value if no plan did, or if it was scaled since. */
+    /** Returns the number of replicas from which a plan scaled the stream, unless it has been scaled again since. */
     public static Optional<Integer> replicas(String config) {
-        return noted(
+        return findRecorded(
                         config,
                         "replicas",
-                        (has, given) ->
-                                given.equals(has.path(StreamRequest.REPLICAS).asText()))
+                        (current, assigned) -> assigned.equals(
+                                current.path(StreamRequest.REPLICAS).asText()))
                 .map(Integer::valueOf);
     }
 
-    private static Optional<String> noted(String config, String what, BiPredicate<ObjectNode, String> still) {
-        if (!config.contains(FORMER)) {
-            return Optional.empty();
-        }
-        ObjectNode has = StreamRequest.read(config);
-        Map<String, String> metadata = metadata(has);
-        return Optional.ofNullable(metadata.get(FORMER + what))
-                .filter(f -> still.test(has, metadata.getOrDefault(GIVEN + what, "")));
+    private static Optional<String> findRecorded(
+            String config, String property, BiPredicate<JsonNode, String> isStillAssigned) {
+        JsonNode current = JsonText.tree(config);
+        Map<String, String> metadata = readMetadata(current);
+        return Optional.ofNullable(metadata.get(ORIGINAL_PREFIX + property))
+                .filter(original ->
+                        isStillAssigned.test(current, metadata.getOrDefault(ASSIGNED_PREFIX + property, "")));
     }
 
     /**
-     * The metadata of the stream once it has other tags or replicas, without what the servers add. It notes what belongs to the
-     * stream, unless it has that.
+     * Returns the metadata for an update to these tags and replicas, without the keys that nats-server adds. It records
+     * each original value from which the new one differs.
      *
      * @param config the stream's configuration, as its leader reports it
      */
     public static Map<String, String> metadata(String config, List<String> tags, int replicas) {
-        ObjectNode has = StreamRequest.read(config);
-        Map<String, String> metadata = metadata(has);
+        ObjectNode current = StreamRequest.parse(config);
+        Map<String, String> metadata = readMetadata(current);
         metadata.keySet().removeIf(StreamHome::isReservedKey);
-        List<String> home = of(config).orElse(tags(has));
-        if (!Tag.same(home, tags)) {
-            metadata.put(FORMER + "tags", String.join(",", home));
-            metadata.put(GIVEN + "tags", String.join(",", tags));
+        List<String> originalTags = of(config).orElse(tags(current));
+        if (!Tag.same(originalTags, tags)) {
+            metadata.put(ORIGINAL_PREFIX + "tags", String.join(",", originalTags));
+            metadata.put(ASSIGNED_PREFIX + "tags", String.join(",", tags));
         }
-        int all = replicas(config).orElse(has.path(StreamRequest.REPLICAS).asInt(replicas));
-        if (all != replicas) {
-            metadata.put(FORMER + "replicas", String.valueOf(all));
-            metadata.put(GIVEN + "replicas", String.valueOf(replicas));
+        int originalReplicas =
+                replicas(config).orElse(current.path(StreamRequest.REPLICAS).asInt(replicas));
+        if (originalReplicas != replicas) {
+            metadata.put(ORIGINAL_PREFIX + "replicas", String.valueOf(originalReplicas));
+            metadata.put(ASSIGNED_PREFIX + "replicas", String.valueOf(replicas));
         }
         return metadata;
     }
 
     /** Returns whether a metadata key is written by nats-server or by a plan, and not by the owner of the stream. */
     public static boolean isReservedKey(String key) {
-        return key.startsWith(FORMER) || key.startsWith(GIVEN) || key.startsWith(RESERVED);
+        return key.startsWith(ORIGINAL_PREFIX) || key.startsWith(ASSIGNED_PREFIX) || key.startsWith(SERVER_PREFIX);
     }
 
-    private static Map<String, String> metadata(ObjectNode config) {
+    private static Map<String, String> readMetadata(JsonNode config) {
         var metadata = new TreeMap<String, String>();
         config.path("metadata")
                 .properties()
@@ -99,7 +103,7 @@ public final class StreamHome {
         return metadata;
     }
 
-    static List<String> tags(ObjectNode config) {
+    static List<String> tags(JsonNode config) {
         var tags = new ArrayList<String>();
         config.path("placement").path("tags").forEach(t -> tags.add(t.asText()));
         return tags;

@@ -13,27 +13,26 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A declared stream as the JetStream API takes it, in {@code STREAM.CREATE} and {@code STREAM.UPDATE}. What the topology
- * leaves out is left out here as well, so that the server's own default holds.
+ * Builds the bodies of {@code STREAM.CREATE} and {@code STREAM.UPDATE} requests. A setting that the topology omits is
+ * omitted here too, so that the default of the server applies.
  */
 public final class StreamRequest {
-    /** The setting with the number of replicas. */
     public static final String REPLICAS = "num_replicas";
 
-    /** The setting with the origin of a mirror. */
     public static final String MIRROR = "mirror";
 
-    /** Values that are not sent: defaults of the server, and the placeholder that older imports wrote for a redacted value. */
-    private static final List<Object> NOTHING =
+    /** Values that are not sent: server defaults, and the placeholder that older imports wrote for a redacted value. */
+    private static final List<Object> OMITTED_VALUES =
             List.of(false, "", List.of(), Collections.emptyMap(), JsonRedaction.PLACEHOLDER);
 
     private StreamRequest() {}
 
-    /** The name that the API has for a setting of the topology. */
-    static String named(String setting) {
+    /** Translates a key of the topology to the field of the JetStream API. */
+    static String apiName(String setting) {
         return switch (setting) {
             case "allow_rollup" -> "allow_rollup_hdrs";
             case "start_seq" -> "opt_start_seq";
@@ -44,82 +43,146 @@ public final class StreamRequest {
     }
 
     /**
-     * The request.
+     * Returns the request that creates a declared stream.
      *
-     * @param tags of the placement; empty for anywhere
+     * @param tags the placement tags; empty for any server
      */
     public static String of(StreamSpec stream, List<String> tags) {
         var request = new LinkedHashMap<String, Object>();
         request.put("name", stream.name().text());
-        request.putAll(settings(stream.config()));
+        request.putAll(configFields(stream.config()));
         request.put(REPLICAS, stream.replicas());
         if (!tags.isEmpty()) {
-            request.put("placement", JsonResult.fields("tags", tags));
+            request.put("placement", Map.of("tags", tags));
         }
         return JsonResult.line(request);
     }
 
-    /** What a part of the topology says, as the API names it; without what leaves a setting to the server. */
-    private static Map<String, Object> settings(Record part) {
-        var settings = new LinkedHashMap<String, Object>();
-        JsonResult.fields("", part).forEach((key, value) -> {
-            Object said = value == null ? null : value(key, value);
-            if (said != null && !NOTHING.contains(said)) {
-                settings.put(named(key), said);
-            }
-        });
-        return settings;
-    }
-
-    private static @Nullable Object value(String key, Object value) {
-        if (value instanceof List<?> list) {
-            return list.stream().map(item -> value(key, item)).toList();
+    /** Plans contain the request, so the order of the fields must not change. */
+    private static Map<String, Object> configFields(StreamSpec.Config config) {
+        var fields = new LinkedHashMap<String, Object>();
+        putIfSet(fields, "description", config.description());
+        putIfSet(fields, "subjects", config.subjects());
+        putIfSet(fields, "retention", config.retention());
+        putIfSet(fields, "storage", config.storage());
+        putIfSet(fields, "discard", config.discard());
+        putIfSet(fields, "discard_new_per_subject", config.discardNewPerSubject());
+        putIfSet(fields, "max_msgs", config.maxMsgs());
+        putIfSet(fields, "max_bytes", byteCount(config.maxBytes()));
+        putIfSet(fields, "max_age", nanoseconds(config.maxAge()));
+        putIfSet(fields, "max_msgs_per_subject", config.maxMsgsPerSubject());
+        putIfSet(fields, "max_msg_size", byteCount(config.maxMsgSize()));
+        putIfSet(fields, "max_consumers", config.maxConsumers());
+        putIfSet(fields, "duplicate_window", nanoseconds(config.duplicateWindow()));
+        if (!config.compression().equals("none")) {
+            putIfSet(fields, "compression", config.compression());
         }
-        return switch (key) {
-            case "max_age", "duplicate_window" ->
-                Age.parse(value.toString())
-                        .map(a -> a.nanoseconds()
-                                .setScale(0, RoundingMode.HALF_UP)
-                                .longValue())
-                        .orElse(null);
-            case "stated_keys" -> null;
-            case "metadata" -> withoutPlaceholders((Map<?, ?>) value);
-            case "compression" -> value.equals("none") ? null : value;
-            case "domain" -> JsonResult.fields("api", "$JS." + value + ".API", "deliver", "");
-            default ->
-                value instanceof Bytes size
-                        ? (Object) size.count()
-                        : value instanceof Record part ? settings(part) : value;
-        };
+        putIfSet(fields, "allow_direct", config.allowDirect());
+        putIfSet(fields, "mirror_direct", config.mirrorDirect());
+        putIfSet(fields, "allow_rollup_hdrs", config.allowRollup());
+        putIfSet(fields, "deny_delete", config.denyDelete());
+        putIfSet(fields, "deny_purge", config.denyPurge());
+        putIfSet(fields, "no_ack", config.noAck());
+        putIfSet(fields, "first_seq", config.firstSeq());
+        if (config.mirror() != null) {
+            putIfSet(fields, MIRROR, originFields(config.mirror()));
+        }
+        putIfSet(
+                fields,
+                "sources",
+                config.sources().stream().map(StreamRequest::originFields).toList());
+        if (config.republish() != null) {
+            putIfSet(fields, "republish", rewriteFields(config.republish()));
+        }
+        if (config.subjectTransform() != null) {
+            putIfSet(fields, "subject_transform", rewriteFields(config.subjectTransform()));
+        }
+        putIfSet(fields, "metadata", withoutPlaceholders(config.metadata()));
+        return fields;
     }
 
-    private static Map<?, ?> withoutPlaceholders(Map<?, ?> metadata) {
+    private static Map<String, Object> originFields(StreamSpec.Origin origin) {
+        var fields = new LinkedHashMap<String, Object>();
+        putIfSet(fields, "name", origin.name());
+        putIfSet(fields, "opt_start_seq", origin.startSeq());
+        putIfSet(fields, "opt_start_time", origin.startTime());
+        putIfSet(fields, "filter_subject", origin.filterSubject());
+        if (origin.domain() != null) {
+            // The API has no domain field: a domain is an external API prefix.
+            var external = new LinkedHashMap<String, Object>();
+            external.put("api", "$JS." + origin.domain() + ".API");
+            external.put("deliver", "");
+            fields.put("external", external);
+        }
+        if (origin.subjectTransforms() != null) {
+            putIfSet(
+                    fields,
+                    "subject_transforms",
+                    origin.subjectTransforms().stream()
+                            .map(StreamRequest::rewriteFields)
+                            .toList());
+        }
+        if (origin.external() != null) {
+            var external = new LinkedHashMap<String, Object>();
+            putIfSet(external, "api", origin.external().api());
+            putIfSet(external, "deliver", origin.external().deliver());
+            putIfSet(fields, "external", external);
+        }
+        return fields;
+    }
+
+    private static Map<String, Object> rewriteFields(StreamSpec.Rewrite rewrite) {
+        var fields = new LinkedHashMap<String, Object>();
+        putIfSet(fields, "src", rewrite.src());
+        putIfSet(fields, "dest", rewrite.dest());
+        putIfSet(fields, "headers_only", rewrite.headersOnly());
+        return fields;
+    }
+
+    private static void putIfSet(Map<String, Object> fields, String name, @Nullable Object value) {
+        if (value != null && !OMITTED_VALUES.contains(value)) {
+            fields.put(name, value);
+        }
+    }
+
+    private static @Nullable Long byteCount(@Nullable Bytes size) {
+        return size == null ? null : size.count();
+    }
+
+    private static @Nullable Long nanoseconds(@Nullable String duration) {
+        return Optional.ofNullable(duration)
+                .flatMap(Age::parse)
+                .map(age -> age.nanoseconds().setScale(0, RoundingMode.HALF_UP).longValue())
+                .orElse(null);
+    }
+
+    private static Map<String, String> withoutPlaceholders(Map<String, String> metadata) {
         var values = new LinkedHashMap<>(metadata);
         values.values().removeIf(JsonRedaction.PLACEHOLDER::equals);
         return values;
     }
 
-    /** The settings of a stream, as the API takes or reports them: JSON is a form of the language of nats-server's configurations. */
+    /** Parses a JSON object of the API into a block, with its subjects sorted. JSON is valid configuration syntax. */
     public static ConfBlock settings(String json) {
         ConfBlock settings = SettingChanges.read(json.substring(1, json.length() - 1), "");
         if (settings.get("subjects") instanceof List<?> subjects) {
             settings.put(
-                    "subjects", subjects.stream().map(Object::toString).sorted().toList(), null); // in any order
+                    "subjects", subjects.stream().map(Object::toString).sorted().toList(), null);
         }
         return settings;
     }
 
     /**
-     * A stream's configuration with another placement.
+     * Returns a stream's configuration with another placement.
      *
-     * @param has the stream's configuration, as its leader reports it
-     * @param tags of the new placement; empty for anywhere
-     * @param noted whether the metadata notes what belongs to the stream: see {@link StreamHome}
+     * @param currentConfig the stream's configuration, as its leader reports it
+     * @param tags the new placement tags; empty for any server
+     * @param recordOriginal whether to record the {@linkplain StreamHome original placement} in the metadata
      */
-    public static String placed(String has, List<String> tags, boolean noted) {
-        ObjectNode config = read(has);
+    public static String placed(String currentConfig, List<String> tags, boolean recordOriginal) {
+        ObjectNode config = parse(currentConfig);
         ObjectNode placement =
-                config.path("placement") instanceof ObjectNode there ? there : config.putObject("placement");
+                config.path("placement") instanceof ObjectNode existing ? existing : config.putObject("placement");
         placement.remove("tags");
         if (!tags.isEmpty()) {
             tags.forEach(placement.putArray("tags")::add);
@@ -127,28 +190,32 @@ public final class StreamRequest {
         if (placement.isEmpty()) {
             config.remove("placement");
         }
-        if (noted) {
-            note(config, has, tags, config.path(REPLICAS).asInt());
+        if (recordOriginal) {
+            recordOriginal(config, currentConfig, tags, config.path(REPLICAS).asInt());
         }
         return JsonText.line(config);
     }
 
-    /** A stream's configuration with another number of replicas; the rest is as for {@link #placed}. */
-    public static String scaled(String has, int replicas, boolean noted) {
-        ObjectNode config = read(has).put(REPLICAS, replicas);
-        if (noted) {
-            note(config, has, StreamHome.tags(config), replicas);
+    /**
+     * Returns a stream's configuration with another number of replicas.
+     *
+     * @param recordOriginal whether to record the {@linkplain StreamHome original number} in the metadata
+     */
+    public static String scaled(String currentConfig, int replicas, boolean recordOriginal) {
+        ObjectNode config = parse(currentConfig).put(REPLICAS, replicas);
+        if (recordOriginal) {
+            recordOriginal(config, currentConfig, StreamHome.tags(config), replicas);
         }
         return JsonText.line(config);
     }
 
-    private static void note(ObjectNode config, String has, List<String> tags, int replicas) {
+    private static void recordOriginal(ObjectNode config, String currentConfig, List<String> tags, int replicas) {
         config.remove("metadata");
-        StreamHome.metadata(has, tags, replicas)
+        StreamHome.metadata(currentConfig, tags, replicas)
                 .forEach((key, value) -> config.withObjectProperty("metadata").put(key, value));
     }
 
-    static ObjectNode read(String config) {
+    static ObjectNode parse(String config) {
         try {
             return (ObjectNode) JsonText.read(config);
         } catch (JsonProcessingException e) {

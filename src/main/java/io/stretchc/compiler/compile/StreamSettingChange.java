@@ -46,17 +46,17 @@ public record StreamSettingChange(
 
     /** Returns whether a configuration has the new value. */
     public boolean isAppliedIn(String config) {
-        return StreamSettings.equivalent(setting, new StreamSettings(config).get(setting), newValue());
+        return StreamSettings.areEquivalent(setting, new StreamSettings(config).get(setting), newValue());
     }
 
     /**
-     * Describes the value of a configuration that has neither the old nor the new one; empty otherwise. A redacted old value
+     * Describes the current value if it is neither the old nor the new one; empty otherwise. A redacted old value
      * matches every value that would be redacted.
      */
     public Optional<String> conflictIn(String config) {
         JsonNode current = redacted(setting, new StreamSettings(config).get(setting));
         JsonNode expected = JsonText.tree(before);
-        if (isAppliedIn(config) || StreamSettings.equivalent(setting, current, expected)) {
+        if (isAppliedIn(config) || StreamSettings.areEquivalent(setting, current, expected)) {
             return Optional.empty();
         }
         return Optional.of(Messages.of(setting) + " is " + quoted(current) + ", but the plan changes it from "
@@ -68,7 +68,10 @@ public record StreamSettingChange(
         return Messages.of(setting) + " is " + quoted(JsonText.tree(before));
     }
 
-    /** The change as {@code diff} reports it: one entry for each field that differs within a source or another block. */
+    /**
+     * Returns the change as {@code diff} reports it: one entry for each field that differs within a source or another
+     * block.
+     */
     public List<SettingChange> details() {
         JsonNode old = JsonText.tree(before);
         JsonNode wanted = newValue();
@@ -80,7 +83,7 @@ public record StreamSettingChange(
         old.fieldNames().forEachRemaining(names::add);
         wanted.fieldNames().forEachRemaining(names::add);
         return names.stream()
-                .filter(name -> !StreamSettings.equivalent(name, old.path(name), wanted.path(name)))
+                .filter(name -> !StreamSettings.areEquivalent(name, old.path(name), wanted.path(name)))
                 .map(name -> detail(setting + "." + name, kind + "." + name, old.path(name), wanted.path(name)))
                 .toList();
     }
@@ -89,10 +92,10 @@ public record StreamSettingChange(
         if (old.isArray() && wanted.isArray()) {
             return new SettingChange(name, kind, How.CHANGED, itemsOnlyIn(old, wanted), itemsOnlyIn(wanted, old));
         }
-        return new SettingChange(name, kind, how(old, wanted), text(old), text(wanted));
+        return new SettingChange(name, kind, classify(old, wanted), text(old), text(wanted));
     }
 
-    private static How how(JsonNode old, JsonNode wanted) {
+    private static How classify(JsonNode old, JsonNode wanted) {
         if (old.isMissingNode()) {
             return How.ADDED;
         }
@@ -107,7 +110,7 @@ public record StreamSettingChange(
 
     private static String itemsOnlyIn(JsonNode list, JsonNode other) {
         return list.valueStream()
-                .filter(item -> other.valueStream().noneMatch(o -> StreamSettings.equivalent("", item, o)))
+                .filter(item -> other.valueStream().noneMatch(o -> StreamSettings.areEquivalent("", item, o)))
                 .map(StreamSettingChange::text)
                 .sorted()
                 .collect(Collectors.joining(", "));

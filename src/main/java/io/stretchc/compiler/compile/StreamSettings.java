@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The configuration of a stream as a mutable set of named settings. A setting is a field of the JetStream API, except that
- * each metadata key ({@code metadata.KEY}) and each source ({@code sources.NAME}) is a setting of its own.
+ * The configuration of a stream as a mutable set of named settings. A setting is a field of the JetStream API, except
+ * that each metadata key ({@code metadata.KEY}) and each source ({@code sources.NAME}) is a setting of its own.
  */
 public final class StreamSettings {
     static final String METADATA = "metadata";
@@ -32,7 +32,7 @@ public final class StreamSettings {
 
     /** Reads a configuration in the JSON of the JetStream API. */
     public StreamSettings(String json) {
-        config = StreamRequest.read(json);
+        config = StreamRequest.parse(json);
     }
 
     /** The field of the API that holds a setting. */
@@ -65,7 +65,7 @@ public final class StreamSettings {
 
     /** Returns whether a setting has another value than its default. */
     public boolean has(String setting) {
-        return !equivalent(setting, get(setting), ABSENT);
+        return !areEquivalent(setting, get(setting), ABSENT);
     }
 
     /** The settings that stand for its metadata keys. */
@@ -134,12 +134,12 @@ public final class StreamSettings {
         }
     }
 
-    String json() {
+    String toJson() {
         return JsonText.line(config);
     }
 
     /** Returns whether two values mean the same to nats-server, which omits or fills in defaults and ignores order. */
-    static boolean equivalent(String setting, JsonNode first, JsonNode second) {
+    static boolean areEquivalent(String setting, JsonNode first, JsonNode second) {
         return field(setting).equals(METADATA)
                 ? first.equals(second)
                 : normalized(setting, first).equals(normalized(setting, second));

@@ -28,7 +28,7 @@ public final class StreamUpdateRules {
             List.of("discard", "allow_msg_schedules"),
             List.of(StreamSettings.SOURCES, "allow_msg_schedules"));
 
-    /** Settings, each followed by one that it needs. */
+    /** Pairs of a setting and another one that it requires. */
     private static final List<List<String>> DEPENDENT = List.of(
             List.of("discard_new_per_subject", "discard"),
             List.of("discard_new_per_subject", "max_msgs_per_subject"),
@@ -37,7 +37,7 @@ public final class StreamUpdateRules {
 
     private StreamUpdateRules() {}
 
-    /** Returns whether this version makes the change to an existing stream. */
+    /** Returns whether this version accepts the change for an existing stream. */
     public static boolean accepts(SettingChange change, ServerVersion version) {
         return switch (StreamSettings.field(change.name())) {
             case "storage", "first_seq" -> false;
@@ -98,9 +98,9 @@ public final class StreamUpdateRules {
     }
 
     /**
-     * Returns whether the change may make nats-server delete messages at once. A limit of messages or bytes is safe only at
-     * twice what the stream holds, since more arrives before the change is made. The ages and subjects of the messages, and
-     * what consumers have acknowledged, are unknown.
+     * Returns whether the change may make nats-server delete messages at once. A message or byte limit is safe only at
+     * twice what the stream holds, since more arrives before the change is made. The ages and subjects of the messages,
+     * and what consumers have acknowledged, are unknown.
      */
     public static boolean mayDeleteMessages(SettingChange change, long messages, long bytes) {
         if (messages == 0) {
@@ -117,20 +117,20 @@ public final class StreamUpdateRules {
             case "max_bytes" -> bytes;
             default -> Long.MAX_VALUE;
         };
-        long newLimit = limit(change.after());
-        return newLimit < limit(change.before()) && newLimit / 2 < held;
+        long newLimit = parseLimit(change.after());
+        return newLimit < parseLimit(change.before()) && newLimit / 2 < held;
     }
 
     /** The number of messages that such a change deletes of those stored now; empty if only the server can tell. */
     public static OptionalLong deletedMessages(SettingChange change, long messages, long bytes) {
         if (change.name().equals("max_msgs")) {
-            return OptionalLong.of(Math.max(0, messages - limit(change.after())));
+            return OptionalLong.of(Math.max(0, messages - parseLimit(change.after())));
         }
-        boolean fits = change.name().equals("max_bytes") && bytes <= limit(change.after());
+        boolean fits = change.name().equals("max_bytes") && bytes <= parseLimit(change.after());
         return fits ? OptionalLong.of(0) : OptionalLong.empty();
     }
 
-    private static long limit(String value) {
+    private static long parseLimit(String value) {
         long number = value.isEmpty() ? 0 : Long.parseLong(value);
         return number <= 0 ? Long.MAX_VALUE : number;
     }

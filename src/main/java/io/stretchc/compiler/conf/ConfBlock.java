@@ -9,24 +9,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block of a configuration: its settings by name, in alphabetical order, and where each of them stands. Values are
- * texts, {@link Long}, {@link Double}, {@link Boolean}, {@link Unset}, lists and blocks. Two blocks are equal when their
- * settings are, wherever these stand.
+ * A block of a nats-server configuration: its settings, sorted by name, and where each is written. Values are {@link
+ * String}, {@link Long}, {@link Double}, {@link Boolean}, {@link Unset}, lists and blocks. Locations do not affect
+ * equality.
  */
 public final class ConfBlock extends TreeMap<String, Object> {
-    private final Map<String, Place> places = new HashMap<>();
-    private final Set<String> variables = new HashSet<>();
+    private final Map<String, Place> locations = new HashMap<>();
+    private final Set<String> referencedNames = new HashSet<>();
 
     /**
-     * The place of a setting.
+     * Where a setting is written.
      *
-     * @param variable the variable that gives its value; null if the value itself stands there
-     * @param outside whether that is one of the environment, and no setting
+     * @param variable the variable that gives its value; null if the value is written directly
+     * @param outside whether that variable comes from the environment, and not from another setting
      */
     public record Place(String file, int line, @Nullable String variable, boolean outside) {
         @Override
         public String toString() {
-            return file.replaceAll("(?<=^|/)(?!\\.\\.?/)[^/]+/\\.\\./", "") + ":" + line;
+            String withoutParentSteps = file.replaceAll("(?<=^|/)(?!\\.\\.?/)[^/]+/\\.\\./", "");
+            return withoutParentSteps + ":" + line;
         }
     }
 
@@ -39,44 +40,47 @@ public final class ConfBlock extends TreeMap<String, Object> {
     }
 
     /** Adds a setting, or replaces the one with this name, as nats-server does. */
-    public void put(String name, Object value, @Nullable Place place) {
+    public void put(String name, Object value, @Nullable Place location) {
         put(name, value);
-        if (place != null) {
-            places.put(name, place);
+        if (location != null) {
+            locations.put(name, location);
         }
     }
 
-    /** The same settings, of which this one has another value. */
+    /** Returns a copy in which one setting has another value. */
     public ConfBlock with(String name, Object value) {
         var copy = new ConfBlock();
-        forEach((key, own) -> copy.put(key, own, place(key)));
+        forEach((key, existing) -> copy.put(key, existing, place(key)));
         copy.put(name, value, null);
         return copy;
     }
 
-    /** Notes that another setting refers to this one as a variable. */
-    void refer(String name) {
-        variables.add(name);
-    }
-
-    /** Returns whether another setting refers to this one. nats-server does not ask then whether it knows the name. */
-    boolean referred(String name) {
-        return variables.contains(name);
-    }
-
-    /** The place of a setting; null if there is none with this name, or if no file has it. */
-    public @Nullable Place place(String name) {
-        return places.get(name);
+    /** Records that another setting uses this one as a variable. */
+    void markReferenced(String name) {
+        referencedNames.add(name);
     }
 
     /**
-     * The place of a setting inside this block, or of the innermost block around it that has one.
+     * Returns whether another setting uses this one as a variable. nats-server then accepts it even if its name is
+     * unknown.
+     */
+    boolean isReferenced(String name) {
+        return referencedNames.contains(name);
+    }
+
+    /** Returns the location of a setting, or null if it is absent or was not read from a file. */
+    public @Nullable Place place(String name) {
+        return locations.get(name);
+    }
+
+    /**
+     * Returns the location of a nested setting, or else of the innermost enclosing block that has one.
      *
-     * @param path the names from here to the setting, joined by dots; an item of a list has the name of its user or account
+     * @param path the names that lead to the setting, joined by dots; a list item is named after its user or account
      */
     public @Nullable Place find(String path) {
-        for (Map.Entry<String, Object> e : entrySet()) {
-            Place found = find(path, e.getKey(), e.getKey(), e.getValue());
+        for (Map.Entry<String, Object> entry : entrySet()) {
+            Place found = findLocationUnder(path, entry.getKey(), entry.getKey(), entry.getValue());
             if (found != null) {
                 return found;
             }
@@ -84,24 +88,27 @@ public final class ConfBlock extends TreeMap<String, Object> {
         return null;
     }
 
-    /** The place of a setting, or of what is in its value; null if the path does not begin with its name there. */
-    private @Nullable Place find(String path, String name, String setting, Object value) {
+    /**
+     * Searches one setting, which the path calls {@code name}; returns null if the path does not start with that name.
+     */
+    private @Nullable Place findLocationUnder(String path, String name, String setting, Object value) {
         if (!(path + ".").startsWith(name + ".")) {
             return null;
         }
-        Place inside = path.equals(name) ? null : inside(value, path.substring(name.length() + 1));
-        return inside == null ? places.get(setting) : inside;
+        Place inside = path.equals(name) ? null : findLocationInside(value, path.substring(name.length() + 1));
+        return inside == null ? locations.get(setting) : inside;
     }
 
-    private static @Nullable Place inside(Object value, String path) {
+    private static @Nullable Place findLocationInside(Object value, String path) {
         if (value instanceof ConfBlock block) {
             return block.find(path);
         }
         if (value instanceof List<?> list) {
             for (Object item : list) {
                 if (item instanceof ConfBlock block) {
-                    for (Map.Entry<String, Object> e : block.entrySet()) {
-                        Place found = block.find(path, e.getValue().toString(), e.getKey(), block);
+                    for (Map.Entry<String, Object> entry : block.entrySet()) {
+                        Place found =
+                                block.findLocationUnder(path, entry.getValue().toString(), entry.getKey(), block);
                         if (found != null) {
                             return found;
                         }
@@ -112,35 +119,35 @@ public final class ConfBlock extends TreeMap<String, Object> {
         return null;
     }
 
-    /** Takes a setting, or an item of a list, with the block and the name that it has there. */
+    /** Receives each setting and each list item, with its enclosing block and the name of the setting. */
     public interface Visitor {
-        void take(ConfBlock around, String name, Object value);
+        void accept(ConfBlock parent, String name, Object value);
     }
 
-    /** Visits all settings in this block, and in the blocks and lists in it. */
+    /** Visits all settings and list items recursively. */
     public void visit(Visitor visitor) {
         forEach((name, value) -> visit(name, value, visitor));
     }
 
     private void visit(String name, Object value, Visitor visitor) {
-        visitor.take(this, name, value);
+        visitor.accept(this, name, value);
         if (value instanceof ConfBlock block) {
             block.visit(visitor);
         } else if (value instanceof List<?> list) {
             list.forEach(item -> visit(name, item, visitor));
         }
     }
-    /** The block with this name; an empty one if there is none. */
+    /** Returns the block with this name, or an empty one. */
     public ConfBlock block(String name) {
         return get(name) instanceof ConfBlock block ? block : new ConfBlock();
     }
 
-    /** The list with this name; an empty one if there is none. */
+    /** Returns the list with this name, or an empty one. */
     public List<?> list(String name) {
         return get(name) instanceof List<?> list ? list : List.of();
     }
 
-    /** The text with this name; null if there is none. */
+    /** Returns the string with this name, or null. */
     public @Nullable String text(String name) {
         return get(name) instanceof String text ? text : null;
     }

@@ -3,14 +3,14 @@ package io.stretchc.compiler.conf;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.StretchcException;
 
-/** The reason why a configuration cannot be read, with the file and the line. */
+/** Thrown if a nats-server configuration cannot be read. The message starts with the file and the line. */
 public final class ConfException extends StretchcException {
-    public ConfException(String file, int line, String why) {
-        super(Kind.INVALID, Messages.plain(file) + ":" + line + ": " + why);
+    public ConfException(String file, int line, String reason) {
+        super(Kind.INVALID, Messages.plain(file) + ":" + line + ": " + reason);
     }
 
-    /** A fault of a file as a whole. */
-    public ConfException(String file, String why) {
-        super(Kind.INVALID, Messages.plain(file) + ": " + why);
+    /** Creates an error that concerns no particular line. */
+    public ConfException(String file, String reason) {
+        super(Kind.INVALID, Messages.plain(file) + ": " + reason);
     }
 }

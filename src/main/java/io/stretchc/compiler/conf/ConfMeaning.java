@@ -14,140 +14,155 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a configuration means to nats-server (2.9 to 2.15): each setting under one name and in one form, lists in one order, and
- * without settings that say what the server does anyway. Two configurations that a server treats alike are equal here.
+ * Normalizes a configuration, so that two which nats-server (2.9 to 2.15) treats alike are equal. Each setting gets one
+ * name and one form, lists are sorted, and settings with their default value are dropped.
+ *
+ * <p>The <em>kind</em> of a block, such as {@code cluster} or {@code user}, determines which settings it can have.
  */
 public final class ConfMeaning {
-    /** The usual names of settings with their synonyms, in blocks that {@link KnownSettings} does not list. */
-    private static final Map<String, Map<String, String>> NAMES = names(PackagedText.table("release/synonyms.txt"));
+    /**
+     * The canonical name of each setting and synonym, for the kinds of blocks that {@link KnownSettings} does not list.
+     */
+    private static final Map<String, Map<String, String>> SYNONYMS = names(PackagedText.table("release/synonyms.txt"));
 
-    /** The kind of a block by the kind of the block around it and its name; {@code *} stands for any. */
-    private static final Map<String, String> KINDS = pairs(PackagedText.table("release/blocks.txt"));
+    /** The kind of a block, by {@code parentKind.name}; the name {@code *} matches any. */
+    private static final Map<String, String> BLOCK_KINDS = parsePairs(PackagedText.table("release/blocks.txt"));
 
-    /** What nats-server does without a setting. */
-    private static final Map<String, String> DEFAULTS = pairs(PackagedText.table("release/defaults.txt"));
+    /** The default values of nats-server, by {@code kind.name}. */
+    private static final Map<String, String> DEFAULTS = parsePairs(PackagedText.table("release/defaults.txt"));
 
-    private static final Pattern DURATION = Pattern.compile(
+    private static final Pattern DURATION_SETTING = Pattern.compile(
             ".*(interval|deadline|duration|period|timeout|delay|wait|backoff|threshold|reconnect|expires)");
 
-    /** Lists for which a single text can stand. */
-    private static final Set<String> LISTS = Set.of("server_tags", "urls", "routes");
+    /** Lists that may be written as a single string. */
+    private static final Set<String> LIST_SETTINGS = Set.of("server_tags", "urls", "routes");
 
-    private static final Set<String> ORDERED = Set.of("cipher_suites", "curve_preferences");
+    private static final Set<String> ORDERED_LISTS = Set.of("cipher_suites", "curve_preferences");
 
-    /** Blocks that listen, and whether a block without an address listens too. */
-    private static final Set<String> LISTENERS = Set.of("top", "cluster", "leafnodes", "gateway", "websocket", "mqtt");
+    private static final Set<String> LISTENER_BLOCKS =
+            Set.of("top", "cluster", "leafnodes", "gateway", "websocket", "mqtt");
 
-    /** Blocks that mean nothing while they are empty. */
-    private static final Set<String> IDLE =
+    private static final Set<String> IGNORED_IF_EMPTY =
             Set.of("accounts", "authorization", "leafnodes", "mappings", "mqtt", "websocket");
 
-    /** What {@code leafnodes} says to leaf nodes that connect, which means nothing if it only has remotes (2.9 to 2.15). */
-    private static final List<String> UNHEARD = List.of("advertise", "no_advertise", "min_version");
+    /** Settings for inbound leaf nodes, which have no effect if {@code leafnodes} only has remotes (2.9 to 2.15). */
+    private static final List<String> LEAF_LISTENER_SETTINGS = List.of("advertise", "no_advertise", "min_version");
 
     private static final String ANY_HOST = "0.0.0.0";
 
     private ConfMeaning() {}
 
-    /** The meaning of the configuration of a server. */
+    /** Normalizes the configuration of a server. */
     public static ConfBlock of(ConfBlock configuration) {
-        return block(configuration, "top");
+        return normalizeBlock(configuration, "top");
     }
 
-    /** A number of nanoseconds, as JetStream reports durations, in its greatest whole unit. */
+    /** Formats a duration in nanoseconds, as JetStream reports it, in its largest exact unit. */
     public static Object duration(long nanos) {
-        return Numbers.duration(nanos / 1e9);
+        return Numbers.normalizeDuration(nanos / 1e9);
     }
 
-    private static ConfBlock block(ConfBlock raw, String kind) {
+    private static ConfBlock normalizeBlock(ConfBlock raw, String kind) {
         var block = new ConfBlock();
-        boolean named = NAMES.containsKey(kind) || KnownSettings.lists(kind);
+        boolean hasKnownNames = SYNONYMS.containsKey(kind) || KnownSettings.lists(kind);
         raw.forEach((written, value) -> {
-            String lower = named ? written.toLowerCase(Locale.ROOT) : written;
-            boolean setting = KnownSettings.lists(kind)
-                    ? KnownSettings.has(kind, lower, KnownReleases.newest())
-                    : named && lower.equals(written);
-            if ((named || kind.equals("accounts")) && raw.referred(written) && !setting) {
-                return; // only a variable
+            String lowerCase = hasKnownNames ? written.toLowerCase(Locale.ROOT) : written;
+            boolean isSetting = KnownSettings.lists(kind)
+                    ? KnownSettings.has(kind, lowerCase, KnownReleases.newest())
+                    : hasKnownNames && lowerCase.equals(written);
+            if ((hasKnownNames || kind.equals("accounts")) && raw.isReferenced(written) && !isSetting) {
+                return; // It only defines a variable.
             }
-            String name = NAMES.getOrDefault(kind, Map.of()).getOrDefault(lower, KnownSettings.usual(kind, lower));
-            Object meant = value(value, kind, name);
-            String usual = DEFAULTS.get(kind + "." + name);
-            if (meant != null && (usual == null || !usual.equals(meant.toString()))) {
-                block.put(name, meant, raw.place(written));
+            String name =
+                    SYNONYMS.getOrDefault(kind, Map.of()).getOrDefault(lowerCase, KnownSettings.usual(kind, lowerCase));
+            Object normalized = normalizeValue(value, kind, name);
+            String defaultValue = DEFAULTS.get(kind + "." + name);
+            if (normalized != null && (defaultValue == null || !defaultValue.equals(normalized.toString()))) {
+                block.put(name, normalized, raw.place(written));
             }
         });
-        if (LISTENERS.contains(kind)) {
-            listener(block, kind);
+        if (LISTENER_BLOCKS.contains(kind)) {
+            normalizeListenAddress(block, kind);
         }
-        if (kind.equals("cluster")
-                && !block.containsKey("authorization")
-                && block.get("routes") instanceof List<?> urls
-                && urls.stream().anyMatch(u -> u.toString().contains("@"))) {
-            // nobody asks for the login in an address then
-            List<?> open = urls.stream()
-                    .map(u -> u.toString().replaceFirst("//[^/@]*@", "//"))
-                    .sorted()
-                    .toList();
-            block.put("routes", open, block.place("routes"));
+        if (kind.equals("cluster")) {
+            dropUnusedRouteCredentials(block);
         }
         if (kind.equals("top")) {
             block.entrySet()
-                    .removeIf(e -> IDLE.contains(e.getKey()) && e.getValue() instanceof ConfBlock b && b.isEmpty());
-            superCluster(block);
-            storeDirectory(block);
-            singleUser(block.block("authorization"));
-            monitoring(block, "http");
-            monitoring(block, "https");
+                    .removeIf(e -> IGNORED_IF_EMPTY.contains(e.getKey())
+                            && e.getValue() instanceof ConfBlock nested
+                            && nested.isEmpty());
+            normalizeGateway(block);
+            normalizeStoreDirectory(block);
+            normalizeSingleUser(block.block("authorization"));
+            normalizeMonitoring(block, "http");
+            normalizeMonitoring(block, "https");
         }
         return block;
     }
 
-    private static @Nullable Object value(Object value, String kind, String name) {
-        String inner = KINDS.getOrDefault(kind + "." + name, KINDS.getOrDefault(kind + ".*", ""));
-        if (inner.equals("jetstream") || inner.equals("account_jetstream")) {
-            return jetstream(value, inner);
+    /** Without {@code authorization}, no server asks for the credentials in a route URL. */
+    private static void dropUnusedRouteCredentials(ConfBlock cluster) {
+        List<?> urls = cluster.list("routes");
+        if (!cluster.containsKey("authorization")
+                && urls.stream().anyMatch(url -> url.toString().contains("@"))) {
+            List<?> withoutCredentials = urls.stream()
+                    .map(url -> url.toString().replaceFirst("//[^/@]*@", "//"))
+                    .sorted()
+                    .toList();
+            cluster.put("routes", withoutCredentials, cluster.place("routes"));
         }
-        if (value instanceof ConfBlock b) {
+    }
+
+    /** Returns null for a value that means the same as an absent setting. */
+    private static @Nullable Object normalizeValue(Object value, String kind, String name) {
+        String inner = BLOCK_KINDS.getOrDefault(kind + "." + name, BLOCK_KINDS.getOrDefault(kind + ".*", ""));
+        if (inner.equals("jetstream") || inner.equals("account_jetstream")) {
+            return normalizeJetStream(value, inner);
+        }
+        String innerOrUnknown = inner.isEmpty() ? "other " + name : inner;
+        if (value instanceof ConfBlock nested) {
             return switch (inner) {
-                case "permissions" -> permissions(b);
-                case "mappings" -> mappings(b);
-                case "tls" -> tls(b, kind);
-                default -> block(b, inner.isEmpty() ? "other " + name : inner);
+                case "permissions" -> normalizePermissions(nested);
+                case "mappings" -> normalizeMappings(nested);
+                case "tls" -> normalizeTls(nested, kind);
+                default -> normalizeBlock(nested, innerOrUnknown);
             };
         }
         if (value instanceof List<?> list) {
-            String of = name.equals("urls") ? kind : inner.isEmpty() ? "other " + name : inner;
-            return list.isEmpty() ? null : list(list, of, name);
+            String itemKind = name.equals("urls") ? kind : innerOrUnknown;
+            return list.isEmpty() ? null : normalizeList(list, itemKind, name);
         }
-        if (name.equals("include")) { // found from the file that it stands in, which need not be that of the server
+        if (name.equals(
+                "include")) { // The path is relative to the including file, which need not be that of the server.
             return value.toString().replaceAll("(?<=^|, )(\\.\\.?/)+", "");
         }
-        if (LISTS.contains(name) && value instanceof String) {
-            return list(List.of(value), kind, name);
+        if (LIST_SETTINGS.contains(name) && value instanceof String) {
+            return normalizeList(List.of(value), kind, name);
         }
-        Object timed = DURATION.matcher(name).matches() ? Numbers.duration(value) : value;
-        return kind.equals("jetstream") || kind.equals("account_jetstream") ? Numbers.storage(timed) : timed;
+        Object timed = DURATION_SETTING.matcher(name).matches() ? Numbers.normalizeDuration(value) : value;
+        return kind.equals("jetstream") || kind.equals("account_jetstream") ? Numbers.parseStorageSize(timed) : timed;
     }
 
-    private static List<Object> list(List<?> list, String kind, String name) {
+    private static List<Object> normalizeList(List<?> list, String kind, String name) {
         var items = new ArrayList<Object>();
         for (Object item : list) {
-            Object meant = item instanceof ConfBlock b ? block(b, kind) : item;
-            if (meant instanceof String text) {
-                meant = switch (name) {
+            Object normalized = item instanceof ConfBlock nested ? normalizeBlock(nested, kind) : item;
+            if (normalized instanceof String text) {
+                normalized = switch (name) {
                     case "server_tags" -> text.toLowerCase(Locale.ROOT).trim();
-                    case "routes" -> plain(text, "nats-route://");
-                    case "urls" -> kind.equals("other") ? plain(text, "nats-gateway://") : text;
+                    case "routes" -> withNatsScheme(text, "nats-route://");
+                    case "urls" -> kind.equals("other") ? withNatsScheme(text, "nats-gateway://") : text;
                     default -> text;
                 };
             }
-            items.add(meant);
+            items.add(normalized);
         }
-        if (ORDERED.contains(name)) {
+        if (ORDERED_LISTS.contains(name)) {
             return items;
         }
         if (name.equals("gateways")) {
@@ -160,21 +175,22 @@ public final class ConfMeaning {
                 .toList();
     }
 
-    /** An address with the scheme {@code nats} in place of another one that means the same. */
-    private static String plain(String address, String scheme) {
+    /** Replaces {@code tls://} or the given scheme with {@code nats://}, which means the same. */
+    private static String withNatsScheme(String address, String scheme) {
         String other = address.startsWith("tls://") ? "tls://" : scheme;
         return address.startsWith(other) ? "nats://" + address.substring(other.length()) : address;
     }
 
-    /** The gateways to other clusters: nats-server takes the last of several with the same name (2.9 to 2.15). */
+    /** nats-server uses the last of several gateways with the same name (2.9 to 2.15). */
     private static List<Object> lastOfEachName(List<Object> gateways) {
         var last = new TreeMap<String, Object>();
-        gateways.forEach(g -> last.put(g instanceof ConfBlock b ? String.valueOf(b.get("name")) : g.toString(), g));
+        gateways.forEach(
+                g -> last.put(g instanceof ConfBlock nested ? String.valueOf(nested.get("name")) : g.toString(), g));
         return List.copyOf(last.values());
     }
 
-    /** Names a cluster without a name like its gateway, and leaves out the gateway to itself, as nats-server does. */
-    private static void superCluster(ConfBlock block) {
+    /** Names an unnamed cluster after its gateway, and drops the gateway to itself, as nats-server does. */
+    private static void normalizeGateway(ConfBlock block) {
         ConfBlock gateway = block.block("gateway");
         Object name = gateway.get("name");
         if (name == null) {
@@ -188,66 +204,69 @@ public final class ConfMeaning {
             others.removeIf(g -> g instanceof ConfBlock other && name.equals(other.get("name")));
             for (Object other : others) {
                 if (other instanceof ConfBlock remote && gateway.block("tls").equals(remote.get("tls"))) {
-                    remote.remove("tls"); // it is the default
+                    remote.remove("tls"); // A remote inherits the TLS of the gateway.
                 }
             }
             gateway.put("gateways", others, gateway.place("gateways"));
         }
     }
 
-    /** Writes the directory of JetStream's data where it belongs: it can stand outside the block too. */
-    private static void storeDirectory(ConfBlock block) {
+    /** Moves a top-level {@code store_dir} into the {@code jetstream} block. */
+    private static void normalizeStoreDirectory(ConfBlock block) {
         if (block.get("jetstream") instanceof ConfBlock jetstream) {
-            Place place = block.place("store_dir");
+            Place location = block.place("store_dir");
             Object directory = block.remove("store_dir");
             if (directory != null) {
-                jetstream.put("store_dir", directory, place);
+                jetstream.put("store_dir", directory, location);
             }
         }
     }
 
-    /** JetStream of a server or an account: a word, a boolean or a block; null where it is off. */
-    private static @Nullable Object jetstream(Object value, String kind) {
-        if (value instanceof ConfBlock b) {
-            ConfBlock meant = block(b, kind);
-            return Boolean.FALSE.equals(meant.get("enabled")) ? null : meant;
+    /** JetStream of a server or account is a word, a boolean or a block. Returns null if it is disabled. */
+    private static @Nullable Object normalizeJetStream(Object value, String kind) {
+        if (value instanceof ConfBlock nested) {
+            ConfBlock normalized = normalizeBlock(nested, kind);
+            return Boolean.FALSE.equals(normalized.get("enabled")) ? null : normalized;
         }
-        boolean on = Boolean.TRUE.equals(value) || List.of("enabled", "enable").contains(value);
-        return on ? new ConfBlock() : null;
+        boolean enabled =
+                Boolean.TRUE.equals(value) || List.of("enabled", "enable").contains(value);
+        return enabled ? new ConfBlock() : null;
     }
 
-    /** Permissions, where a subject or a list of subjects stands for those that are allowed. */
-    private static ConfBlock permissions(ConfBlock raw) {
-        ConfBlock block = block(raw, "permissions");
+    /** A subject or a list of subjects is short for {@code allow}. */
+    private static ConfBlock normalizePermissions(ConfBlock raw) {
+        ConfBlock block = normalizeBlock(raw, "permissions");
         for (String name : List.of("publish", "subscribe")) {
-            Place place = block.place(name);
+            Place location = block.place(name);
             Object value = block.remove(name);
-            ConfBlock both = value instanceof ConfBlock b ? b : new ConfBlock();
-            if (value != null && value != both) {
-                both.put("allow", value, place);
+            ConfBlock allowDeny = value instanceof ConfBlock nested ? nested : new ConfBlock();
+            if (value != null && value != allowDeny) {
+                allowDeny.put("allow", value, location);
             }
-            both.replaceAll((subjects, v) -> v instanceof List<?> ? v : List.of(v));
-            if (!both.isEmpty()) {
-                block.put(name, both, place);
+            allowDeny.replaceAll((subjects, v) -> v instanceof List<?> ? v : List.of(v));
+            if (!allowDeny.isEmpty()) {
+                block.put(name, allowDeny, location);
             }
         }
         return block;
     }
 
-    /** Mappings: by subject the destinations, each with its weight unless that is 100, and with its cluster if it has one. */
-    private static ConfBlock mappings(ConfBlock raw) {
+    /**
+     * Turns each mapping into a sorted list of destinations, each with its weight unless that is 100, and its cluster.
+     */
+    private static ConfBlock normalizeMappings(ConfBlock raw) {
         var block = new ConfBlock();
         raw.forEach((subject, value) -> {
             var destinations = new ArrayList<String>();
-            for (Object to : value instanceof List<?> list ? list : List.of(value)) {
-                if (to instanceof ConfBlock b) {
-                    ConfBlock meant = block(b, "mapping");
-                    String weight = String.valueOf(meant.get("weight")).replace("%", "");
-                    destinations.add(meant.get("destination")
+            for (Object destination : value instanceof List<?> list ? list : List.of(value)) {
+                if (destination instanceof ConfBlock nested) {
+                    ConfBlock normalized = normalizeBlock(nested, "mapping");
+                    String weight = String.valueOf(normalized.get("weight")).replace("%", "");
+                    destinations.add(normalized.get("destination")
                             + (weight.equals("100") ? "" : " " + weight + "%")
-                            + (meant.containsKey("cluster") ? " in " + meant.get("cluster") : ""));
+                            + (normalized.containsKey("cluster") ? " in " + normalized.get("cluster") : ""));
                 } else {
-                    destinations.add(to.toString());
+                    destinations.add(destination.toString());
                 }
             }
             block.put(subject, destinations.stream().sorted().toList(), raw.place(subject));
@@ -255,41 +274,59 @@ public final class ConfMeaning {
         return block;
     }
 
-    /** TLS. Routes and gateways always verify the other side. */
-    private static ConfBlock tls(ConfBlock raw, String around) {
-        ConfBlock block = block(raw, "tls");
-        if (around.equals("cluster") || around.equals("gateway")) {
+    /** Routes and gateways always verify their peer, so {@code verify} has no effect there. */
+    private static ConfBlock normalizeTls(ConfBlock raw, String parentKind) {
+        ConfBlock block = normalizeBlock(raw, "tls");
+        if (parentKind.equals("cluster") || parentKind.equals("gateway")) {
             block.remove("verify");
         }
         return block;
     }
 
-    /** Writes the address that a block listens on as one setting, {@code listen}. */
-    private static void listener(ConfBlock block, String kind) {
+    /** Combines {@code host}, {@code net} and {@code port} into the one setting {@code listen}. */
+    private static void normalizeListenAddress(ConfBlock block, String kind) {
         Object listen = block.get("listen");
         Object host = block.getOrDefault("host", block.get("net"));
         Object port = block.get("port");
-        Place place = block.place(listen != null ? "listen" : port != null ? "port" : "host");
         if (listen == null && port == null && host == null && !kind.equals("top")) {
             if (kind.equals("leafnodes")) {
-                UNHEARD.forEach(block::remove);
+                LEAF_LISTENER_SETTINGS.forEach(block::remove);
             }
             return;
         }
+        String locatedBy = Stream.of("listen", "port")
+                .filter(block::containsKey)
+                .findFirst()
+                .orElse("host");
+        // `listen` is a port or `host:port`; separate settings override its parts.
         String address = Objects.toString(listen, "");
         int colon = address.lastIndexOf(':');
-        boolean bare = address.matches("\\d+");
-        String finalHost = Objects.toString(host, bare || colon < 1 ? "" : address.substring(0, colon));
-        String finalPort = Objects.toString(port, bare ? address : address.substring(colon + 1));
-        String usual = kind.equals("top") ? "4222" : kind.equals("cluster") ? "6222" : "";
-        boolean bracketless = finalHost.contains(":") && !finalHost.startsWith("[");
-        String shown = finalHost.isEmpty() ? ANY_HOST : bracketless ? "[" + finalHost + "]" : finalHost;
-        block.put("listen", shown + ":" + (finalPort.isEmpty() ? usual : finalPort), place);
+        String effectiveHost = Objects.toString(host, colon < 1 ? "" : address.substring(0, colon));
+        String effectivePort = Objects.toString(port, address.substring(colon + 1));
+        String normalized =
+                normalizeHost(effectiveHost) + ":" + (effectivePort.isEmpty() ? defaultPort(kind) : effectivePort);
+        block.put("listen", normalized, block.place(locatedBy));
         List.of("host", "net", "port").forEach(block::remove);
     }
 
-    /** Writes the only user of a server as a list of users. */
-    private static void singleUser(ConfBlock authorization) {
+    private static String normalizeHost(String host) {
+        if (host.isEmpty()) {
+            return ANY_HOST;
+        }
+        boolean bareIpv6 = host.contains(":") && !host.startsWith("[");
+        return bareIpv6 ? "[" + host + "]" : host;
+    }
+
+    private static String defaultPort(String kind) {
+        return switch (kind) {
+            case "top" -> "4222";
+            case "cluster" -> "6222";
+            default -> "";
+        };
+    }
+
+    /** Turns a top-level {@code user} and {@code password} into a list of one user. */
+    private static void normalizeSingleUser(ConfBlock authorization) {
         if (authorization.containsKey("user")) {
             var user = new ConfBlock();
             for (String name : List.of("user", "password")) {
@@ -302,28 +339,33 @@ public final class ConfMeaning {
         }
     }
 
-    /** Writes the port of monitoring, or its whole address where that is not the one that clients use. */
-    private static void monitoring(ConfBlock block, String name) {
+    /** Reduces a monitoring address to its port, unless its host differs from that of the client listener. */
+    private static void normalizeMonitoring(ConfBlock block, String name) {
         String portName = name + "_port";
-        String given = block.containsKey(name) ? name : portName;
-        Object value = block.get(given);
+        String declaredName = block.containsKey(name) ? name : portName;
+        Object value = block.get(declaredName);
         if (value == null) {
             return;
         }
-        Place place = block.place(given);
+        Place location = block.place(declaredName);
         String address = value.toString();
         int colon = address.lastIndexOf(':');
-        boolean same = colon < 1 || String.valueOf(block.get("listen")).startsWith(address.substring(0, colon + 1));
+        boolean sameHost = colon < 1 || String.valueOf(block.get("listen")).startsWith(address.substring(0, colon + 1));
         String port = address.substring(colon + 1);
-        boolean bare = same && port.matches("\\d{1,5}");
+        boolean portOnly = sameHost && port.matches("\\d{1,5}");
         block.remove(name);
         block.remove(portName);
-        block.put(bare ? portName : name, bare ? (Object) Long.valueOf(port) : address, place);
+        if (portOnly) {
+            block.put(portName, Long.valueOf(port), location);
+        } else {
+            block.put(name, address, location);
+        }
     }
 
     /**
-     * Reads a table with a kind of block in each line, then the usual name of each setting with its synonyms: all names by kind,
-     * each with the usual one.
+     * Parses a table whose lines have a kind of block, followed by settings as {@code canonical=synonym=...}.
+     *
+     * @return for each kind, the canonical name of every spelling
      */
     public static Map<String, Map<String, String>> names(String table) {
         var names = new HashMap<String, Map<String, String>>();
@@ -331,14 +373,14 @@ public final class ConfMeaning {
             String[] words = line.split(" ", -1);
             Map<String, String> synonyms = names.computeIfAbsent(words[0], k -> new HashMap<>());
             for (String word : List.of(words).subList(1, words.length)) {
-                List<String> same = List.of(word.split("=", -1));
-                same.forEach(s -> synonyms.put(s, same.get(0)));
+                List<String> spellings = List.of(word.split("=", -1));
+                spellings.forEach(s -> synonyms.put(s, spellings.get(0)));
             }
         }
         return names;
     }
 
-    private static Map<String, String> pairs(String table) {
+    private static Map<String, String> parsePairs(String table) {
         var pairs = new HashMap<String, String>();
         String[] words = table.trim().split("\\s+", -1);
         for (int i = 0; i < words.length; i += 2) {

@@ -23,15 +23,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads configurations as nats-server does (conf/lex.go and conf/parse.go, alike from 2.9 to 2.15): names end at a blank, `=`
- * or `:`; values without quotes may be numbers, sizes, booleans or variables; an included file is read on its own, and its
- * settings stand where the line stood. A variable is a setting that was read before in one of the blocks around it, or else an
- * environment variable.
+ * Parses configurations as nats-server does (conf/lex.go and conf/parse.go, alike from 2.9 to 2.15).
+ *
+ * <p>A name ends at white space, {@code =} or {@code :}. An unquoted value may be a number, a size, a boolean or a
+ * variable. An included file is parsed on its own, and its settings take the place of the {@code include} line. A
+ * variable refers to an earlier setting of an enclosing block, or else to the environment.
  */
 public final class ConfReader {
-    private static final int DEEPEST = 100;
+    private static final int MAX_DEPTH = 100;
 
-    /** A date, an address, a number with a point, and a whole number or a size; only these may end before any character. */
+    /** Matches a date, an IP address, a decimal, or an integer or size. Any character may follow these. */
     private static final Pattern NUMBER = Pattern.compile("""
             \\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ
             | -?\\d++\\.\\d++(\\.[0-9.:-]*+)?
@@ -39,478 +40,514 @@ public final class ConfReader {
             | -\\d++(?![kmgtpeKMGTPE.])
             """, Pattern.COMMENTS);
 
-    /** What a value without quotes cannot contain. */
-    private static final String ENDS = " \t\r\n;,]}'";
+    private static final String UNQUOTED_TERMINATORS = " \t\r\n;,]}'";
 
-    private static final String GLUED =
+    private static final String BRACKET_AFTER_NUMBER_HINT =
             " nats-server takes the `]` behind a number for a part of the value: put a blank before it.";
     private static final Pattern SIZE = Pattern.compile("-?\\d++([kmgtpeKMGTPE][biBI]*+)?");
 
-    private final Files files;
+    /** nats-server reads a value with this prefix as a password hash, not as a variable. */
+    private static final String BCRYPT_PREFIX = "$2a$";
+
+    private final IncludeSource includes;
     private final UnaryOperator<@Nullable String> environment;
-    private final Map<String, ConfBlock> included = new HashMap<>();
-    private final Map<String, String> texts = new HashMap<>();
+    private final Map<String, ConfBlock> parsedIncludes = new HashMap<>();
+
     private final Set<String> unread = new HashSet<>();
     private final Map<String, String> broken = new TreeMap<>();
-    private boolean certain = true;
+    private boolean isExact = true;
 
-    /** The files and the variables that are being read, the innermost first. */
-    private final Deque<String> reading = new ArrayDeque<>();
+    /** The files and variables that are being parsed, innermost first, to detect cycles. */
+    private final Deque<String> fileStack = new ArrayDeque<>();
 
-    private final Deque<String> variables = new ArrayDeque<>();
+    private final Deque<String> variableStack = new ArrayDeque<>();
 
-    /** Gives the texts of included files. */
+    /** Supplies the content of included files. */
     @FunctionalInterface
-    public interface Files {
-        /** The text of a file, by its path from where the server runs; null if it is not at hand. */
+    public interface IncludeSource {
+        /** Returns the text of a file, by its path from the server's working directory; null if it is not available. */
         @Nullable
         String text(String path) throws ConfException;
     }
 
     /**
-     * A reader.
+     * Creates a reader.
      *
-     * @param environment the value of an environment variable; null if it is not set
+     * @param environment gives the value of an environment variable, or null if it is not set
      */
-    public ConfReader(Files files, UnaryOperator<@Nullable String> environment) {
-        this.files = files;
+    public ConfReader(IncludeSource files, UnaryOperator<@Nullable String> environment) {
+        this.includes = files;
         this.environment = environment;
     }
 
-    /** A reader of compiled configurations, all of which include this text. */
+    /** Returns a reader for compiled configurations, which include this text as {@code accounts.conf}. */
     public static ConfReader compiled(String accounts, UnaryOperator<@Nullable String> environment) {
         return new ConfReader(path -> path.endsWith("accounts.conf") ? accounts : null, environment);
     }
 
-    /** A reader of a text that stands alone. */
+    /** Returns a reader without included files and environment variables. */
     public static ConfReader plain() {
         return new ConfReader(path -> null, variable -> null);
     }
 
     /**
-     * Reads a configuration.
+     * Parses a configuration.
      *
-     * @param file its path, from which those of included files go out
+     * @param file its path, against which included files are resolved
      */
     public ConfBlock read(String file, String text) throws ConfException {
-        reading.clear();
-        reading.push(file);
-        return new Text(file, text).read();
+        fileStack.clear();
+        fileStack.push(file);
+        return new Parser(file, text).parse();
     }
 
     /**
-     * Returns whether a server reads the same from everything that was read so far, to the byte: there was no value that only the
-     * server knows, and none whose form in JSON is doubtful.
+     * Returns whether everything parsed so far is exactly what a server would read: no value is known only to the
+     * server, and none has a JSON encoding that might differ in Go.
      */
-    public boolean certain() {
-        return certain;
+    public boolean isExact() {
+        return isExact;
     }
 
-    /** The included files that were not at hand. */
+    /** Returns the paths of the included files that were not available. */
     public Set<String> unread() {
         return unread;
     }
 
     /**
-     * The environment variables whose values no server can read, as sentences with the first place, cause and way out. Their values
-     * count as unknown. The sentences show nothing of the values, which may be secret.
+     * Returns a message for each environment variable whose value nats-server could not parse, with its first use and a
+     * remedy. Such a variable stays unresolved. The messages do not show the values, which may be secret.
      */
     public Collection<String> broken() {
         return broken.values();
     }
 
-    /** One text. Blocks that are being read are on a stack, the innermost first. */
-    private final class Text {
+    /** What ends a sequence of settings. */
+    private enum BlockEnd {
+        CLOSING_BRACE,
+        END_OF_FILE
+    }
+
+    /** A recursive-descent parser for one file, or for the value of one environment variable. */
+    private final class Parser {
         private final String file;
         private final String text;
-        private final Deque<ConfBlock> around = new ArrayDeque<>();
-        private int at;
-        private int counted;
+        /** The enclosing blocks and lists, innermost first. */
+        private final Deque<ConfBlock> openBlocks = new ArrayDeque<>();
+
+        private int position;
+        private int linesCountedUpTo;
         private int line = 1;
 
-        Text(String file, String text) {
+        Parser(String file, String text) {
             this.file = file;
             this.text = text;
         }
 
-        ConfBlock read() throws ConfException {
+        ConfBlock parse() throws ConfException {
             var top = new ConfBlock();
-            blanks(true);
-            boolean braces = next() == '{';
-            at += braces ? 1 : 0;
-            entries(top, braces, true);
-            if (braces) {
-                blanks(true);
+            skipWhitespaceAndComments();
+            if (peek() == '{') {
+                position++;
+                readEntries(top, BlockEnd.CLOSING_BRACE);
+                skipWhitespaceAndComments();
+            } else {
+                readEntries(top, BlockEnd.END_OF_FILE);
             }
-            if (!text.substring(at).isBlank()) {
-                throw fault(at, "nothing can follow the last `}`.");
+            if (!text.substring(position).isBlank()) {
+                throw syntaxError(position, "nothing can follow the last `}`.");
             }
             return top;
         }
 
-        /** The next character; 0 at the end of the text, and nats-server takes a 0 for the end. */
-        private char next() {
-            return at < text.length() ? text.charAt(at) : 0;
+        /** Returns the next character, or NUL at the end of the text. nats-server also treats NUL as the end. */
+        private char peek() {
+            return position < text.length() ? text.charAt(position) : 0;
         }
 
         private void enter(ConfBlock block) throws ConfException {
-            around.push(block);
-            if (around.size() > DEEPEST) {
-                throw fault(at, "blocks are nested deeper than %s.", DEEPEST);
+            openBlocks.push(block);
+            if (openBlocks.size() > MAX_DEPTH) {
+                throw syntaxError(position, "blocks are nested deeper than %s.", MAX_DEPTH);
             }
         }
 
-        /**
-         * Reads settings.
-         *
-         * @param top whether they are those of the file itself, each of which has its value on the line of its `:`
-         */
-        private void entries(ConfBlock block, boolean inBraces, boolean top) throws ConfException {
-            int from = at;
+        private void readEntries(ConfBlock block, BlockEnd end) throws ConfException {
+            int start = position;
             enter(block);
-            for (blanks(true); next() != '}' && next() != 0; blanks(true)) {
-                entry(block, top);
-                ended(inBraces ? "}" : "", inBraces ? ",;" : ",;}");
+            skipWhitespaceAndComments();
+            while (peek() != '}' && peek() != 0) {
+                readEntry(block);
+                if (end == BlockEnd.CLOSING_BRACE) {
+                    readSeparator("}", ",;");
+                } else {
+                    readSeparator("", ",;}");
+                }
+                skipWhitespaceAndComments();
             }
-            if (inBraces && next() == 0) {
-                throw fault(from, "the block that begins here has no end.");
+            if (end == BlockEnd.CLOSING_BRACE && peek() == 0) {
+                throw syntaxError(start, "the block that begins here has no end.");
             }
-            at += next() == '}' ? 1 : 0;
-            around.pop();
+            skipIfNext('}');
+            openBlocks.pop();
         }
 
-        private void entry(ConfBlock block, boolean top) throws ConfException {
-            int from = at;
-            boolean quoted = next() == '"' || next() == '\'';
-            String name = quoted ? upTo(String.valueOf(next())) : name();
-            if (!quoted && Character.isWhitespace(next()) && name.equalsIgnoreCase("include")) {
-                include(block, from);
+        private void readEntry(ConfBlock block) throws ConfException {
+            int start = position;
+            boolean quoted = peek() == '"' || peek() == '\'';
+            String name = quoted ? readRawUntil(String.valueOf(peek())) : readName();
+            if (!quoted && Character.isWhitespace(peek()) && name.equalsIgnoreCase("include")) {
+                readInclude(block, start);
                 return;
             }
-            certain &= name.chars().allMatch(c -> c >= ' ' && c < 0x7f);
-            spaces();
-            if (next() == ':' || next() == '=') {
-                int separator = at++;
-                spaces();
-                if (top && word(separator, "\r\n").length() < at - separator) {
-                    throw fault(from, "the value of `%s` must begin on the same line.", name);
+            isExact &= name.chars().allMatch(character -> character >= ' ' && character < 0x7f);
+            skipWhitespace();
+            if (peek() == ':' || peek() == '=') {
+                int separator = position++;
+                skipWhitespace();
+                boolean topLevel = openBlocks.size() == 1;
+                boolean onLaterLine = peekWord(separator, "\r\n").length() < position - separator;
+                if (topLevel && onLaterLine) {
+                    throw syntaxError(start, "the value of `%s` must begin on the same line.", name);
                 }
             }
-            if (at == text.length() || next() == '}') {
-                throw fault(from, "the setting `%s` has no value.", name);
+            if (position == text.length() || peek() == '}') {
+                throw syntaxError(start, "the setting `%s` has no value.", name);
             }
-            String variable = next() == '$' ? word(at) : "";
-            boolean refers = !variable.isEmpty() && !variable.startsWith("$2a$");
-            boolean outside = refers && around.stream().noneMatch(b -> b.containsKey(variable.substring(1)));
-            var place = new Place(file, line(from), refers ? variable.substring(1) : null, outside);
-            block.put(pooled(name), value(), place);
+            String variable = peek() == '$' ? peekWord(position) : "";
+            boolean isReference = !variable.isEmpty() && !variable.startsWith(BCRYPT_PREFIX);
+            boolean fromEnvironment =
+                    isReference && openBlocks.stream().noneMatch(b -> b.containsKey(variable.substring(1)));
+            var location = new Place(file, line(start), isReference ? variable.substring(1) : null, fromEnvironment);
+            block.put(name, readValue(), location);
         }
 
-        /** A name without quotes: it ends at a blank, {@code =} or {@code :}, and nowhere else. */
-        private String name() throws ConfException {
-            String name = word(at, " \t\r\n:=");
+        /** Reads an unquoted name, which ends only at white space, {@code =} or {@code :}. */
+        private String readName() throws ConfException {
+            String name = peekWord(position, " \t\r\n:=");
             if (name.isEmpty() || ",;]/".indexOf(name.charAt(0)) >= 0) {
-                throw fault(at, "a name is missing before `%s`.", text.charAt(at));
+                throw syntaxError(position, "a name is missing before `%s`.", text.charAt(position));
             }
-            at += name.length();
+            position += name.length();
             return name;
         }
 
-        /** Reads what must stand between a value and the next one: a new line or a separator. */
-        private void ended(String closing, String separators) throws ConfException {
-            blanks(false);
-            if (next() == 0 || closing.indexOf(next()) >= 0) {
+        /** Reads the line break or separator after a value. None is needed before the closing bracket. */
+        private void readSeparator(String closing, String separators) throws ConfException {
+            skipRestOfLine();
+            if (peek() == 0 || closing.indexOf(peek()) >= 0) {
                 return;
             }
-            if ((separators + "\r\n").indexOf(next()) < 0) {
-                throw fault(at, "a value ends before `%s`, and neither a comma nor a new line follows it.", next());
+            if ((separators + "\r\n").indexOf(peek()) < 0) {
+                throw syntaxError(
+                        position, "a value ends before `%s`, and neither a comma nor a new line follows it.", peek());
             }
-            at++;
+            position++;
         }
 
-        private void include(ConfBlock block, int from) throws ConfException {
-            while (next() == ' ' || next() == '\t') {
-                at++;
+        private void readInclude(ConfBlock block, int start) throws ConfException {
+            while (peek() == ' ' || peek() == '\t') {
+                position++;
             }
-            boolean quoted = next() == '"' || next() == '\'';
-            String name = quoted ? upTo(String.valueOf(next())) : word(at);
-            at += quoted ? 0 : name.length();
+            boolean quoted = peek() == '"' || peek() == '\'';
+            String name = quoted ? readRawUntil(String.valueOf(peek())) : peekWord(position);
+            if (!quoted) {
+                position += name.length();
+            }
             if (name.isEmpty()) {
-                throw fault(from, "`include` names no file.");
+                throw syntaxError(start, "`include` names no file.");
             }
             int slash = file.lastIndexOf('/');
             String path = (slash < 0 ? "" : file.substring(0, slash + 1)) + name.replaceFirst("^(\\./)+", "");
-            if (!included.containsKey(path)) {
-                if (reading.contains(path) || reading.size() > DEEPEST) {
-                    throw fault(from, "the file `%s` includes itself.", name);
+            if (!parsedIncludes.containsKey(path)) {
+                if (fileStack.contains(path) || fileStack.size() > MAX_DEPTH) {
+                    throw syntaxError(start, "the file `%s` includes itself.", name);
                 }
-                String content = files.text(path);
+                String content = includes.text(path);
                 if (content == null) {
-                    certain = false;
+                    isExact = false;
                     unread.add(path);
                     Object before = block.get("include");
-                    block.put("include", before == null ? name : before + ", " + name, place(from));
+                    block.put("include", before == null ? name : before + ", " + name, locationAt(start));
                     return;
                 }
-                reading.push(path);
-                included.put(path, new Text(path, content).read());
-                reading.pop();
+                fileStack.push(path);
+                parsedIncludes.put(path, new Parser(path, content).parse());
+                fileStack.pop();
             }
-            ConfBlock content = Objects.requireNonNull(included.get(path));
+            ConfBlock content = Objects.requireNonNull(parsedIncludes.get(path));
             content.forEach((key, value) -> {
                 block.put(key, value, content.place(key));
-                if (content.referred(key)) {
-                    block.refer(key);
+                if (content.isReferenced(key)) {
+                    block.markReferenced(key);
                 }
             });
         }
 
-        private Object value() throws ConfException {
-            int from = at;
-            Object value = read(from);
+        private Object readValue() throws ConfException {
+            int start = position;
+            Object value = readValueByFirstCharacter(start);
             if (value instanceof String read && read.indexOf('\uFFFD') >= 0) {
-                throw fault(from, "this value is not UTF-8 text. Save the file as UTF-8.");
+                throw syntaxError(start, "this value is not UTF-8 text. Save the file as UTF-8.");
             }
             return value;
         }
 
-        private Object read(int from) throws ConfException {
-            return switch (next()) {
-                case '{' -> block();
-                case '[' -> list(from);
-                case '"' -> quoted(from);
+        private Object readValueByFirstCharacter(int start) throws ConfException {
+            return switch (peek()) {
+                case '{' -> readBlock();
+                case '[' -> readList(start);
+                case '"' -> readDoubleQuoted(start);
                 case '\'' -> {
-                    String value = upTo("'");
-                    certain &= value.chars().allMatch(c -> c >= ' ' && c != 0x7f);
-                    yield pooled(value);
+                    String value = readRawUntil("'");
+                    isExact &= value.chars().allMatch(character -> character >= ' ' && character != 0x7f);
+                    yield value;
                 }
                 case '(' -> {
-                    certain = false;
-                    yield upTo("\n)") + "\n";
+                    isExact = false;
+                    yield readRawUntil("\n)") + "\n";
                 }
-                case '-', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' -> number(from);
+                case '-', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' -> readNumber(start);
                 default -> {
-                    String word = word(at);
+                    String word = peekWord(position);
                     if (word.isEmpty()) {
-                        throw fault(from, "a value is missing here.");
+                        throw syntaxError(start, "a value is missing here.");
                     }
-                    yield word.indexOf('\\') < 0 ? scalar(unquoted(word), from) : pooled(unescaped());
+                    yield word.indexOf('\\') < 0 ? interpretWord(skipUnquoted(word), start) : readUnquotedWithEscapes();
                 }
             };
         }
 
-        private ConfBlock block() throws ConfException {
-            at++;
+        private ConfBlock readBlock() throws ConfException {
+            position++;
             var block = new ConfBlock();
-            entries(block, true, false);
+            readEntries(block, BlockEnd.CLOSING_BRACE);
             return block;
         }
 
-        private List<Object> list(int from) throws ConfException {
-            at++;
+        private List<Object> readList(int start) throws ConfException {
+            position++;
             var list = new ArrayList<Object>();
             enter(new ConfBlock());
-            for (blanks(true); next() != ']'; blanks(true)) {
-                if (next() == 0) {
-                    boolean glued = !list.isEmpty()
+            skipWhitespaceAndComments();
+            while (peek() != ']') {
+                if (peek() == 0) {
+                    boolean endsWithBracket = !list.isEmpty()
                             && list.get(list.size() - 1).toString().matches("\\d+]");
-                    throw fault(from, "the list that begins here has no end.%s", glued ? GLUED : "");
+                    throw syntaxError(
+                            start,
+                            "the list that begins here has no end.%s",
+                            endsWithBracket ? BRACKET_AFTER_NUMBER_HINT : "");
                 }
-                if (next() == ',') {
-                    throw fault(at, "a value is missing before `,`.");
+                if (peek() == ',') {
+                    throw syntaxError(position, "a value is missing before `,`.");
                 }
-                list.add(value());
-                ended("]", ",");
+                list.add(readValue());
+                readSeparator("]", ",");
+                skipWhitespaceAndComments();
             }
-            at++;
-            around.pop();
+            position++;
+            openBlocks.pop();
             return list;
         }
 
         /**
-         * Reads a value that begins like a number. A whole number before {@code ]} is none: there, the bracket belongs to the
-         * text.
+         * Reads a value that starts like a number. An integer directly before {@code ]} is a string that includes the
+         * bracket.
          */
-        private Object number(int from) throws ConfException {
-            Matcher number = NUMBER.matcher(text).region(from, text.length());
+        private Object readNumber(int start) throws ConfException {
+            Matcher number = NUMBER.matcher(text).region(start, text.length());
             if (number.lookingAt()) {
-                at = number.end();
-                Object value = Numbers.read(number.group());
-                certain &= !(value instanceof Double) && !number.group().endsWith("Z");
-                return value == null ? pooled(number.group()) : value;
+                position = number.end();
+                Object value = Numbers.parse(number.group());
+                isExact &= !(value instanceof Double) && !number.group().endsWith("Z");
+                return value == null ? number.group() : value;
             }
-            Matcher size = SIZE.matcher(text).region(from, text.length());
+            Matcher size = SIZE.matcher(text).region(start, text.length());
             if (!size.lookingAt() || ".-".indexOf(text.charAt(size.end())) >= 0) {
-                throw fault(from, "what begins here is neither a number nor a date. Write a text in quotes.");
+                throw syntaxError(start, "what begins here is neither a number nor a date. Write a text in quotes.");
             }
             int rest = size.end() + (size.group(1) == null ? 1 : 0);
-            String word = text.substring(from, rest) + word(rest);
-            return pooled(word.indexOf('\\') < 0 ? unquoted(word) : unescaped());
+            String word = text.substring(start, rest) + peekWord(rest);
+            return word.indexOf('\\') < 0 ? skipUnquoted(word) : readUnquotedWithEscapes();
         }
 
-        private Object scalar(String word, int from) throws ConfException {
+        private Object interpretWord(String word, int start) throws ConfException {
             if (word.charAt(0) == '$') {
-                return word.startsWith("$2a$") ? word : variable(word.substring(1), from);
+                return word.startsWith(BCRYPT_PREFIX) ? word : resolveVariable(word.substring(1), start);
             }
             return switch (word.toLowerCase(Locale.ROOT)) {
                 case "true", "yes", "on" -> true;
                 case "false", "no", "off" -> false;
-                default -> pooled(word);
+                default -> word;
             };
         }
 
-        private Object variable(String name, int from) throws ConfException {
-            for (ConfBlock block : around) {
+        private Object resolveVariable(String name, int start) throws ConfException {
+            for (ConfBlock block : openBlocks) {
                 Object value = block.get(name);
                 if (value != null) {
-                    block.refer(name);
+                    block.markReferenced(name);
                     return value;
                 }
             }
             String value = environment.apply(name);
-            if (variables.contains(name)) {
-                throw fault(from, "the variable `%s` refers to itself.", name);
+            if (variableStack.contains(name)) {
+                throw syntaxError(start, "the variable `%s` refers to itself.", name);
             }
             if (value != null && !value.isBlank()) {
-                variables.push(name);
+                variableStack.push(name);
                 try {
-                    Object read = new Text("$" + name, "value=" + value).read().get("value");
+                    Object read =
+                            new Parser("$" + name, "value=" + value).parse().get("value");
                     return read == null ? "" : read;
                 } catch (ConfException e) {
                     broken.putIfAbsent(name, Messages.text("""
                             %s: nats-server cannot read the value of the environment variable `%s`: without quotes, it
                             takes blanks, commas, brackets and `$` in it for a part of the configuration. Put quotes into
                             the value, as in %s='"..."', with a backslash before each `"` and `\\` inside.
-                            """, place(from), name, Messages.plain(name)));
+                            """, locationAt(start), name, Messages.plain(name)));
                 } finally {
-                    variables.pop();
+                    variableStack.pop();
                 }
             }
-            certain = false;
+            isExact = false;
             return new Unset(name);
         }
 
-        /** The text from here up to the first of these characters. */
-        private String word(int from, String ends) {
-            int end = from;
-            while (end < text.length() && ends.indexOf(text.charAt(end)) < 0) {
+        /** Returns the text from {@code start} up to the first terminator, without advancing. */
+        private String peekWord(int start, String terminators) {
+            int end = start;
+            while (end < text.length() && terminators.indexOf(text.charAt(end)) < 0) {
                 end++;
             }
-            return text.substring(from, end);
+            return text.substring(start, end);
         }
 
-        /** The text up to where a value without quotes ends. */
-        private String word(int from) {
-            return word(from, ENDS);
+        private String peekWord(int start) {
+            return peekWord(start, UNQUOTED_TERMINATORS);
         }
 
-        /** Goes to the end of a value without quotes. A single quote there belongs to it. */
-        private String unquoted(String word) {
-            at += word.length();
-            at += next() == '\'' ? 1 : 0;
+        /** Advances past an unquoted value, and past a single quote that ends it. */
+        private String skipUnquoted(String word) {
+            position += word.length();
+            skipIfNext('\'');
             return word;
         }
 
-        /** A value without quotes has the escapes of one in double quotes, and is always a text then. */
-        private String unescaped() throws ConfException {
-            String value = escaped(ENDS);
-            unquoted("");
+        /** An unquoted value may have the escapes of a double-quoted one, and is then always a string. */
+        private String readUnquotedWithEscapes() throws ConfException {
+            String value = readEscapedUntil(UNQUOTED_TERMINATORS);
+            skipUnquoted("");
             return value;
         }
 
-        /** The text in quotes that know no escapes. */
-        private String upTo(String closing) throws ConfException {
-            int end = text.indexOf(closing, at + 1);
+        /** Reads a string in single quotes or parentheses, or a quoted name; these have no escapes. */
+        private String readRawUntil(String closing) throws ConfException {
+            int end = text.indexOf(closing, position + 1);
             if (end < 0) {
                 String what = closing.length() == 1 ? "closing `" + closing + "`" : "`)` on a line of its own";
-                throw fault(at, "the text that begins here has no %s.", what);
+                throw syntaxError(position, "the text that begins here has no %s.", what);
             }
-            String inside = text.substring(at + 1, end);
-            at = end + closing.length();
+            String inside = text.substring(position + 1, end);
+            position = end + closing.length();
             return inside;
         }
 
-        private String quoted(int from) throws ConfException {
-            at++;
-            String value = escaped("\"");
-            if (at++ == text.length()) {
-                throw fault(from, "the text that begins here has no closing `\"`.");
+        private String readDoubleQuoted(int start) throws ConfException {
+            position++;
+            String value = readEscapedUntil("\"");
+            if (position++ == text.length()) {
+                throw syntaxError(start, "the text that begins here has no closing `\"`.");
             }
-            return pooled(value);
+            return value;
         }
 
-        /** The text up to one of these characters, with what its escapes stand for. */
-        private String escaped(String ends) throws ConfException {
+        /** Reads up to the first terminator, and resolves escapes. */
+        private String readEscapedUntil(String terminators) throws ConfException {
             var out = new StringBuilder();
-            while (at < text.length() && ends.indexOf(text.charAt(at)) < 0) {
-                char c = text.charAt(at++);
-                certain &= c >= ' ' && c != 0x7f;
-                out.append(c == '\\' ? escape() : c);
+            while (position < text.length() && terminators.indexOf(text.charAt(position)) < 0) {
+                char character = text.charAt(position++);
+                isExact &= character >= ' ' && character != 0x7f;
+                out.append(character == '\\' ? readEscape() : character);
             }
             return out.toString();
         }
 
-        private char escape() throws ConfException {
-            char c = at < text.length() ? text.charAt(at++) : ' ';
-            int known = "\"\\tnr".indexOf(c);
-            certain &= known == 0 || known == 1;
+        private char readEscape() throws ConfException {
+            char character = position < text.length() ? text.charAt(position++) : ' ';
+            int known = "\"\\tnr".indexOf(character);
+            isExact &= known == 0 || known == 1;
             if (known >= 0) {
                 return "\"\\\t\n\r".charAt(known);
             }
-            String digits = text.substring(at, Math.min(at + 2, text.length()));
-            if (c != 'x' || !digits.matches("[0-9A-Fa-f]{2}")) {
-                throw fault(at - 1, "nats-server knows no escape `%s`.", "\\" + c);
+            String digits = text.substring(position, Math.min(position + 2, text.length()));
+            if (character != 'x' || !digits.matches("[0-9A-Fa-f]{2}")) {
+                throw syntaxError(position - 1, "nats-server knows no escape `%s`.", "\\" + character);
             }
-            at += 2;
+            position += 2;
             return (char) Integer.parseInt(digits, 16);
         }
 
-        /** Skips white space. */
-        private void spaces() {
-            while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-                at++;
+        private void skipWhitespace() {
+            while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
+                position++;
             }
         }
 
-        /** Skips white space and comments, on this line or also below. */
-        private void blanks(boolean lines) {
-            while (at < text.length()) {
-                char c = text.charAt(at);
-                if (c == '#' || text.startsWith("//", at)) {
-                    at += word(at, "\r\n").length();
-                } else if (lines ? Character.isWhitespace(c) : c == ' ' || c == '\t') {
-                    at++;
-                } else {
-                    return;
-                }
+        private void skipIfNext(char expected) {
+            if (peek() == expected) {
+                position++;
             }
         }
 
-        private Place place(int position) {
-            return new Place(file, line(position), null, false);
+        private void skipWhitespaceAndComments() {
+            skipWhitespace();
+            while (isAtComment()) {
+                skipComment();
+                skipWhitespace();
+            }
         }
 
-        /** The line of a position; positions are asked for in nearly the order of the text. */
-        private int line(int position) {
-            if (position < counted) {
-                counted = 0;
+        /** Skips spaces, tabs and a comment, but not the line break. */
+        private void skipRestOfLine() {
+            while (peek() == ' ' || peek() == '\t') {
+                position++;
+            }
+            if (isAtComment()) {
+                skipComment();
+            }
+        }
+
+        private boolean isAtComment() {
+            return peek() == '#' || text.startsWith("//", position);
+        }
+
+        private void skipComment() {
+            position += peekWord(position, "\r\n").length();
+        }
+
+        private Place locationAt(int offset) {
+            return new Place(file, line(offset), null, /* outside= */ false);
+        }
+
+        /**
+         * Returns the line of an offset. Calls come almost in text order, so counting continues from the previous one.
+         */
+        private int line(int offset) {
+            if (offset < linesCountedUpTo) {
+                linesCountedUpTo = 0;
                 line = 1;
             }
-            for (; counted < position; counted++) {
-                line += text.charAt(counted) == '\n' ? 1 : 0;
+            for (; linesCountedUpTo < offset; linesCountedUpTo++) {
+                line += text.charAt(linesCountedUpTo) == '\n' ? 1 : 0;
             }
             return line;
         }
 
         @FormatMethod
-        private ConfException fault(int position, @FormatString String why, Object... values) {
-            return new ConfException(file, line(Math.min(position, text.length())), Messages.text(why, values));
+        private ConfException syntaxError(int offset, @FormatString String reason, Object... values) {
+            return new ConfException(file, line(Math.min(offset, text.length())), Messages.text(reason, values));
         }
-    }
-
-    /** The same text, kept once. */
-    private String pooled(String text) {
-        String known = texts.putIfAbsent(text, text);
-        return known == null ? text : known;
     }
 }

@@ -7,19 +7,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers, sizes and durations, as nats-server (2.9 to 2.15) reads them. */
+/** Parses and formats numbers, sizes and durations as nats-server (2.9 to 2.15) reads them. */
 public final class Numbers {
     private static final Pattern SIZE = Pattern.compile("(-?\\d{1,18})(?:([kmgtpe])(b|i|ib)?)?");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,15}\\.\\d{1,15}");
     private static final String UNITS = "kmgtpe";
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private Numbers() {}
 
     /**
-     * Reads a value without quotes: {@code 1k} is 1,000 and {@code 1kb} is 1,024, so {@code 5m} is 5,000,000 and no duration.
-     * Null if it is no number.
+     * Parses an unquoted value; returns null if it is not a number. {@code 1k} is 1,000 and {@code 1kb} is 1,024, so
+     * {@code 5m} is 5,000,000 and not a duration.
      */
-    static @Nullable Object read(String word) {
+    static @Nullable Object parse(String word) {
         Matcher size = SIZE.matcher(word.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
             return DECIMAL.matcher(word).matches() ? Double.valueOf(word) : null;
@@ -32,51 +33,59 @@ public final class Numbers {
         return number;
     }
 
-    /** Reads a size of JetStream that is a text: {@code "10G"} counts by 1,024. */
-    static Object storage(Object value) {
+    /** Parses a quoted JetStream size, in which {@code "10G"} counts by 1,024. Other values are returned unchanged. */
+    static Object parseStorageSize(Object value) {
         if (!(value instanceof String text) || !text.matches("\\d{1,9}[KMGT]")) {
             return value;
         }
-        return Long.parseLong(text.substring(0, text.length() - 1))
-                << (10 * (1 + "KMGT".indexOf(text.charAt(text.length() - 1))));
+        long count = Long.parseLong(text.substring(0, text.length() - 1));
+        int power = 1 + "KMGT".indexOf(text.charAt(text.length() - 1));
+        return count << (10 * power);
     }
 
-    /** Writes a duration in its greatest whole unit; a bare number means seconds. Other values stay as they are. */
-    static Object duration(Object value) {
-        Double nanos = value instanceof Number seconds
-                ? Double.valueOf(seconds.doubleValue() * 1e9)
-                : value instanceof String text ? nanos(text) : null;
-        return nanos == null ? value : shortest(Math.round(nanos));
+    /** Formats a duration in its largest exact unit; a bare number means seconds. Other values are returned unchanged. */
+    static Object normalizeDuration(Object value) {
+        if (value instanceof Number seconds) {
+            return formatDuration(Math.round(seconds.doubleValue() * NANOS_PER_SECOND));
+        }
+        Double nanos = value instanceof String text ? parseNanos(text) : null;
+        return nanos == null ? value : formatDuration(Math.round(nanos));
     }
 
-    /** Writes a duration as the number of its seconds. Other values stay as they are. */
+    /** Converts a duration to seconds, as a {@link Long} if that is exact. Other values are returned unchanged. */
     public static Object seconds(Object value) {
-        Double nanos = value instanceof String text ? nanos(text) : null;
-        return nanos == null ? value : nanos % 1e9 == 0 ? (Object) Math.round(nanos / 1e9) : (Object) (nanos / 1e9);
+        Double nanos = value instanceof String text ? parseNanos(text) : null;
+        if (nanos == null) {
+            return value;
+        }
+        if (nanos % NANOS_PER_SECOND == 0) {
+            return Math.round(nanos / NANOS_PER_SECOND);
+        }
+        return nanos / NANOS_PER_SECOND;
     }
 
-    /** The days of a topology are unknown to nats-server. */
-    private static @Nullable Double nanos(String text) {
+    /** Returns null for a duration in days, which a topology allows but nats-server does not. */
+    private static @Nullable Double parseNanos(String text) {
         return text.contains("d")
                 ? null
                 : Age.parse(text).map(a -> a.nanoseconds().doubleValue()).orElse(null);
     }
 
-    private static String shortest(long nanos) {
+    private static String formatDuration(long nanos) {
         return nanos == 0
                 ? "0s"
                 : inUnits(nanos, List.of(1000, 1000, 1000, 60, 60), List.of("ns", "us", "ms", "s", "m", "h"));
     }
 
-    /** A number of bytes that is not zero in its greatest whole unit, of those that count by 1,024. */
+    /** Formats a non-zero size in its largest exact binary unit. */
     public static String size(long bytes) {
         return inUnits(bytes, List.of(1024, 1024, 1024, 1024), List.of("", "KB", "MB", "GB", "TB"));
     }
 
     /**
-     * A number that is not zero in its greatest whole unit.
+     * Formats a non-zero number in the largest unit that divides it.
      *
-     * @param steps how many of each unit make the next one
+     * @param steps how many of each unit make up the next one
      */
     public static String inUnits(long number, List<Integer> steps, List<String> units) {
         long count = number;

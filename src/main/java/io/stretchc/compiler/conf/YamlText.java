@@ -7,33 +7,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Writes a tree of maps, lists, texts, numbers and booleans as YAML that people read: short values on one line, others as
- * blocks. A name that begins with {@code #} stands for a comment.
+ * Writes a tree of maps, lists, strings, numbers and booleans as readable YAML: short values in flow style, others in
+ * block style. An entry whose key starts with {@code #} is written as a comment.
  */
 public final class YamlText {
-    private static final int WIDTH = 110;
-    private static final Pattern PLAIN =
+    private static final int MAX_LINE_WIDTH = 110;
+    private static final Pattern UNQUOTED_SCALAR =
             Pattern.compile("[A-Za-z_./][A-Za-z0-9_./-]*|\\d+([.]\\d+){2,3}|\\d+([KMGT]B?|[a-z]?s|[mh])");
-    private static final Pattern WORD = Pattern.compile("(?i)true|false|yes|no|on|off|null|y|n|\\.(inf|nan).*|[.]+");
+    private static final Pattern RESERVED_WORD =
+            Pattern.compile("(?i)true|false|yes|no|on|off|null|y|n|\\.(inf|nan).*|[.]+");
 
     private final StringBuilder text = new StringBuilder();
 
     private YamlText() {}
 
-    /** The text of a tree. */
     public static String of(Map<String, ?> tree) {
         var yaml = new YamlText();
-        yaml.map(tree, "", "");
+        yaml.writeMap(tree, "", "");
         return yaml.text.toString();
     }
 
-    /** Writes a map; the first line begins with another indent, as after the dash of a list. */
-    private void map(Map<?, ?> map, String first, String indent) {
-        String start = first;
-        for (Map.Entry<?, ?> e : map.entrySet()) {
-            String name = e.getKey().toString();
+    /** Writes a map. Its first line has a prefix of its own, such as the dash of a list item. */
+    private void writeMap(Map<?, ?> map, String firstIndent, String indent) {
+        String start = firstIndent;
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            String name = entry.getKey().toString();
             if (name.startsWith("#")) {
-                for (String line : e.getValue().toString().lines().toList()) {
+                for (String line : entry.getValue().toString().lines().toList()) {
                     text.append(start)
                             .append(line.isEmpty() ? "#" : "# ")
                             .append(line)
@@ -41,30 +41,31 @@ public final class YamlText {
                     start = indent;
                 }
             } else {
-                entry(start, scalar(name) + ":", e.getValue(), indent);
+                writeEntry(start, toScalar(name) + ":", entry.getValue(), indent);
             }
             start = indent;
         }
     }
 
-    private void entry(String start, String name, Object value, String indent) {
-        String flow = flow(value);
-        boolean large = tall(value) || (value instanceof Map<?, ?> m && indent.isEmpty() && !m.isEmpty());
-        if (!large && start.length() + name.length() + flow.length() < WIDTH) {
+    private void writeEntry(String start, String name, Object value, String indent) {
+        String flow = toFlowStyle(value);
+        boolean forceBlockStyle =
+                needsBlockStyle(value) || (value instanceof Map<?, ?> m && indent.isEmpty() && !m.isEmpty());
+        if (!forceBlockStyle && start.length() + name.length() + flow.length() < MAX_LINE_WIDTH) {
             text.append(start).append(name).append(' ').append(flow).append('\n');
             return;
         }
         text.append(start).append(name);
         if (value instanceof Map<?, ?> map) {
             text.append('\n');
-            map(map, indent + "  ", indent + "  ");
+            writeMap(map, indent + "  ", indent + "  ");
         } else if (value instanceof List<?> list) {
             text.append('\n');
             for (Object item : list) {
                 if (item instanceof Map<?, ?> map && !map.isEmpty()) {
-                    item(map, indent + "  ");
+                    writeListItem(map, indent + "  ");
                 } else {
-                    text.append(indent).append("  - ").append(flow(item)).append('\n');
+                    text.append(indent).append("  - ").append(toFlowStyle(item)).append('\n');
                 }
             }
         } else {
@@ -72,37 +73,41 @@ public final class YamlText {
         }
     }
 
-    private void item(Map<?, ?> map, String indent) {
-        String flow = flow(map);
-        if (!tall(map) && indent.length() + flow.length() < WIDTH) {
+    private void writeListItem(Map<?, ?> map, String indent) {
+        String flow = toFlowStyle(map);
+        if (!needsBlockStyle(map) && indent.length() + flow.length() < MAX_LINE_WIDTH) {
             text.append(indent).append("- ").append(flow).append('\n');
         } else {
-            map(map, indent + "- ", indent + "  ");
+            writeMap(map, indent + "- ", indent + "  ");
         }
     }
 
-    /** Returns whether a value needs lines of its own: it has comments, or a list of maps. */
-    private static boolean tall(Object value) {
+    /** Returns whether a value contains comments or a list of maps, which flow style cannot show readably. */
+    private static boolean needsBlockStyle(Object value) {
         return value instanceof Map<?, ?> map
-                ? map.entrySet().stream().anyMatch(e -> e.getKey().toString().startsWith("#") || tall(e.getValue()))
+                ? map.entrySet().stream()
+                        .anyMatch(e -> e.getKey().toString().startsWith("#") || needsBlockStyle(e.getValue()))
                 : value instanceof List<?> list && list.stream().anyMatch(Map.class::isInstance);
     }
 
-    private static String flow(Object value) {
+    private static String toFlowStyle(Object value) {
         if (value instanceof Map<?, ?> map) {
             return map.isEmpty()
                     ? "{}"
                     : map.entrySet().stream()
-                            .map(e -> scalar(e.getKey().toString()) + ": " + flow(e.getValue()))
+                            .map(e -> toScalar(e.getKey().toString()) + ": " + toFlowStyle(e.getValue()))
                             .collect(Collectors.joining(", ", "{ ", " }"));
         }
         if (value instanceof List<?> list) {
-            return list.stream().map(YamlText::flow).collect(Collectors.joining(", ", "[", "]"));
+            return list.stream().map(YamlText::toFlowStyle).collect(Collectors.joining(", ", "[", "]"));
         }
-        return value instanceof String s ? scalar(s) : value.toString();
+        return value instanceof String s ? toScalar(s) : value.toString();
     }
 
-    private static String scalar(String value) {
-        return PLAIN.matcher(value).matches() && !WORD.matcher(value).matches() ? value : Messages.json(value);
+    private static String toScalar(String value) {
+        return UNQUOTED_SCALAR.matcher(value).matches()
+                        && !RESERVED_WORD.matcher(value).matches()
+                ? value
+                : Messages.json(value);
     }
 }

@@ -15,57 +15,73 @@ import java.util.Optional;
 /** A file that is only appended to, by one process at a time. */
 public record AppendOnly(FileChannel channel) implements AutoCloseable {
     /**
-     * Opens or creates a file, which only its owner can then read, and locks it until it is closed.
+     * Opens or creates a file that only its owner can read, and locks it until it is closed.
      *
      * @return empty if another process holds the lock
      */
     public static Optional<AppendOnly> open(Path file) throws IOException {
-        boolean fresh = !Files.exists(file);
+        boolean isNew = !Files.exists(file);
         Optional<AppendOnly> opened = OwnerOnly.locked(file).map(AppendOnly::new);
-        if (fresh) {
+        if (isNew) {
             AtomicFile.force(file.toAbsolutePath().getParent());
         }
         return opened;
     }
 
-    /** The content of the file, from its beginning; closing it closes the file. */
+    /** Returns the content of the file. Closing the stream closes the file. */
     public InputStream content() {
         return Channels.newInputStream(channel);
     }
 
-    /** Cuts the file to this size, before anything is appended. */
+    /** Truncates the file to this size; call it before appending. */
     public void truncate(long size) throws IOException {
         if (channel.size() > size) {
             channel.truncate(size);
-            channel.force(true);
+            channel.force(/* metaData= */ true);
         }
     }
 
-    /**
-     * Appends text. If that fails, the part already written is removed as far as possible. Appended text survives the
-     * end of this process; after the end of the machine, everything up to the last append with {@code keep} is still
-     * there.
-     *
-     * @param keep whether this text, and all before it, is on disk when this method returns
-     */
-    public void append(String text, boolean keep) throws IOException {
-        long end = channel.size();
+    /** Appends text, which survives a crash of this process but not necessarily one of the machine. */
+    public void append(String text) throws IOException {
+        long previousSize = channel.size();
         try {
             var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
             while (bytes.hasRemaining()) {
                 channel.write(bytes, channel.size());
             }
-            if (keep) {
-                channel.force(false);
-            }
         } catch (IOException e) {
-            try {
-                channel.truncate(end);
-            } catch (IOException again) {
-                e.addSuppressed(again);
-            }
-            throw e;
+            throw rollBack(previousSize, e);
         }
+    }
+
+    // REMOVE: append(text) or appendAndSync(text)
+    public void append(String text, boolean keep) throws IOException {
+        if (keep) {
+            appendAndSync(text);
+        } else {
+            append(text);
+        }
+    }
+
+    /** Appends text, and returns only when it and everything before it is on disk. */
+    public void appendAndSync(String text) throws IOException {
+        long previousSize = channel.size();
+        append(text);
+        try {
+            channel.force(/* metaData= */ false);
+        } catch (IOException e) {
+            throw rollBack(previousSize, e);
+        }
+    }
+
+    /** Removes what a failed append has written, as far as possible, and returns the failure. */
+    private IOException rollBack(long previousSize, IOException failure) {
+        try {
+            channel.truncate(previousSize);
+        } catch (IOException truncateFailure) {
+            failure.addSuppressed(truncateFailure);
+        }
+        return failure;
     }
 
     @Override

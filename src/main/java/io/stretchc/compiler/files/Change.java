@@ -5,38 +5,37 @@ import java.util.List;
 /**
  * A difference between the output directory and the compiled files.
  *
- * @param path below the cluster's directory
- * @param before the present content, empty if there is none
- * @param after the new content, empty if there is none
+ * @param path the path below the cluster's directory
+ * @param before the current content; empty if the file does not exist
+ * @param after the new content; empty if the file is no longer compiled
  */
 public record Change(String path, Kind kind, String before, String after) {
-    /** Returns whether new content replaces the file. */
-    boolean writes() {
+    boolean writesContent() {
         return kind == Kind.ADD || kind == Kind.CHANGE;
     }
 
     /**
-     * Returns whether a server or client reads something else after the change. Comments and pages for people may differ after
-     * an upgrade of stretchc alone, and so does the record of what was written.
+     * Returns whether a server or client would read other settings. Comments, documentation and the manifest do not
+     * count, because an upgrade of stretchc alone can change them.
      */
     public boolean matters() {
         return !path.endsWith(".md")
-                && !path.equals(Manifest.NAME)
-                && (kind != Kind.CHANGE || !settings(before).equals(settings(after)));
+                && !path.equals(Manifest.FILE_NAME)
+                && (kind != Kind.CHANGE || !settingLines(before).equals(settingLines(after)));
     }
 
-    private static List<String> settings(String text) {
+    private static List<String> settingLines(String text) {
         return text.lines()
                 .filter(l -> !l.isBlank() && !l.strip().startsWith("#"))
                 .toList();
     }
 
-    /** The kind of a change. */
+    /** What happens to the file. */
     public enum Kind {
         ADD,
         CHANGE,
         REMOVE,
-        /** The file no longer belongs here but was changed by hand since it was written: it stays. */
+        /** The file is no longer compiled, but was edited by hand, so it is not removed. */
         KEEP
     }
 }

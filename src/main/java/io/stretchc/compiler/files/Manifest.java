@@ -7,6 +7,7 @@ import io.stretchc.language.diag.Severity;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.json.JsonText;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,25 +18,24 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The record of the files that a compile wrote into a cluster's directory, so that a later compile can remove those
- * that no longer belong.
+ * Lists the files that a compile wrote into a cluster's directory, so that a later compile can remove obsolete ones.
  *
- * @param topology file name of the topology, without its directories
- * @param files path below the cluster's directory to the SHA-256 of the written content
- * @param warnings the kinds of warnings that the release knew which wrote it
+ * @param topology the file name of the topology, without directories
+ * @param files the SHA-256 of each written file, by its path below the cluster's directory
+ * @param warnings the warning codes known to the version of stretchc that wrote it
  */
 record Manifest(String topology, SortedMap<String, String> files, SortedSet<String> warnings) {
-    static final String NAME = "manifest.json";
+    static final String FILE_NAME = "manifest.json";
 
-    /** The warnings that came after the first releases, whose manifests do not name any. */
-    private static final Set<Code> LATER = Set.of(Code.AC111, Code.PL116, Code.ST105, Code.ST106);
+    /** The warnings that did not exist yet in the versions of stretchc whose manifests have no {@code warnings}. */
+    private static final Set<Code> WARNINGS_ADDED_LATER = Set.of(Code.AC111, Code.PL116, Code.ST105, Code.ST106);
 
-    /** A manifest that this release writes. */
+    /** Returns a manifest with all warnings that this version of stretchc knows. */
     static Manifest of(String topology, SortedMap<String, String> files) {
-        return new Manifest(topology, files, warnings(c -> true));
+        return new Manifest(topology, files, warningCodes(c -> true));
     }
 
-    private static SortedSet<String> warnings(Predicate<Code> known) {
+    private static SortedSet<String> warningCodes(Predicate<Code> known) {
         return Arrays.stream(Code.values())
                 .filter(c -> c.severity() == Severity.WARNING)
                 .filter(known)
@@ -43,7 +43,7 @@ record Manifest(String topology, SortedMap<String, String> files, SortedSet<Stri
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Reads a manifest; empty if the text is not one. Paths that lead outside the directory are left out. */
+    /** Parses a manifest; empty if the text is not one. Paths that lead outside the directory are dropped. */
     static Optional<Manifest> parse(String text) {
         try {
             JsonNode root = JsonText.read(text);
@@ -51,28 +51,32 @@ record Manifest(String topology, SortedMap<String, String> files, SortedSet<Stri
                 return Optional.empty();
             }
             var files = new TreeMap<String, String>();
-            root.path("files").properties().forEach(e -> {
-                if (inside(e.getKey())) {
-                    files.put(e.getKey(), e.getValue().asText());
+            root.path("files").properties().forEach(entry -> {
+                if (isSafePath(entry.getKey())) {
+                    files.put(entry.getKey(), entry.getValue().asText());
                 }
             });
             var warnings = new TreeSet<>(JsonText.texts(root.path("warnings")));
             return Optional.of(new Manifest(
                     root.path("topology").asText(),
                     files,
-                    root.has("warnings") ? warnings : warnings(c -> !LATER.contains(c))));
-        } catch (JsonProcessingException e) {
+                    root.has("warnings") ? warnings : warningCodes(c -> !WARNINGS_ADDED_LATER.contains(c))));
+        } catch (JsonProcessingException entry) {
             return Optional.empty();
         }
     }
 
-    private static boolean inside(String path) {
+    private static boolean isSafePath(String path) {
         return path.matches("[A-Za-z0-9_.:-]+(/[A-Za-z0-9_.:-]+){0,5}")
-                && !path.equals(NAME)
+                && !path.equals(FILE_NAME)
                 && !("/" + path + "/").matches(".*/\\.\\.?/.*");
     }
 
-    String text() {
-        return JsonResult.lines(JsonResult.fields("topology", topology, "files", files, "warnings", warnings));
+    String toJson() {
+        var json = new LinkedHashMap<String, Object>();
+        json.put("topology", topology);
+        json.put("files", files);
+        json.put("warnings", warnings);
+        return JsonResult.lines(json);
     }
 }

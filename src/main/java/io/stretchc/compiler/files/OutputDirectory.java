@@ -1,6 +1,7 @@
 package io.stretchc.compiler.files;
 
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.AtomicFile;
 import java.io.IOException;
@@ -16,72 +17,98 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of one cluster below the output directory. Files are written under a temporary name and moved into
- * place, the manifest last. Files of former compiles are removed; other files are never touched.
+ * The directory of one cluster below the output directory. Files are written under a temporary name and then moved into
+ * place, the manifest last. Obsolete files of earlier compiles are removed; other files are never touched.
  *
- * @param root directory of the cluster, such as {@code out/STRETCH}
- * @param topology file name of the topology that owns it
+ * @param root the directory of the cluster, such as {@code out/STRETCH}
+ * @param topology the file name of the topology that owns it
  */
 public record OutputDirectory(Path root, String topology) {
-    /**
-     * Makes the names of temporary files unique within the process; the process id separates them from those of others.
-     */
-    private static final AtomicLong COUNTER = new AtomicLong();
+    /** Together with the process id, this makes the names of temporary files unique. */
+    private static final AtomicLong TEMPORARY_FILE_COUNTER = new AtomicLong();
 
-    /** The first words of every configuration, see {@code server.conf.j2}. */
-    private static final String MADE = "# Made by stretchc ";
+    /** The start of every compiled configuration; see {@code server.conf.j2}. */
+    private static final String GENERATED_HEADER = "# Made by stretchc ";
 
-    private static final long LARGEST = 16L << 20;
+    private static final long MAX_FILE_BYTES = 16L << 20;
 
     /**
-     * Finds the changes after which the directory holds these files.
+     * Finds the changes after which the directory holds exactly these compiled files.
      *
-     * @param files path below the root to text
-     * @param whole whether these are all files of the topology, so that other files of its manifest are removed; if
-     * not, files that are not in the manifest are not added to it, so that a later compile neither misses nor removes
-     * them
+     * @param files the text of every file of the topology, by its path below the root
      */
-    public List<Change> changes(SortedMap<String, String> files, boolean whole) throws OutputException {
-        reachable();
-        Manifest old = manifest();
-        var changes = new ArrayList<Change>();
-        for (Map.Entry<String, String> e : files.entrySet()) {
-            String before = read(e.getKey());
-            if (before != null && !before.equals(e.getValue())) {
-                ours(e.getKey(), before, old);
-            }
-            changed(e.getKey(), before, e.getValue(), changes);
-        }
-        for (Map.Entry<String, String> former : whole ? old.files().entrySet() : Set.<Map.Entry<String, String>>of()) {
-            String path = former.getKey();
+    public List<Change> findChanges(SortedMap<String, String> files) throws OutputException {
+        requireCreatable();
+        Manifest previous = readManifest();
+        List<Change> changes = findWrites(files, previous);
+        for (Map.Entry<String, String> listed : previous.files().entrySet()) {
+            String path = listed.getKey();
             String before = files.containsKey(path) ? null : readQuietly(path);
             if (before != null) {
-                boolean untouched = Sha256.hex(before).equals(former.getValue());
+                boolean untouched = Sha256.hex(before).equals(listed.getValue());
                 changes.add(new Change(path, untouched ? Change.Kind.REMOVE : Change.Kind.KEEP, before, ""));
             }
         }
-        String before = read(Manifest.NAME);
-        if (whole || before != null) {
-            changed(Manifest.NAME, before, next(old, files, whole).text(), changes);
+        var digests = new TreeMap<String, String>();
+        files.forEach((path, text) -> digests.put(path, Sha256.hex(text)));
+        addIfDifferent(
+                Manifest.FILE_NAME,
+                read(Manifest.FILE_NAME),
+                Manifest.of(topology, digests).toJson(),
+                changes);
+        return changes;
+    }
+
+    /**
+     * Finds the changes that write some files and remove none. A file that the manifest does not list is not added to it, so
+     * that a later complete compile neither misses nor removes it.
+     *
+     * @param files the text of each file, by its path below the root
+     */
+    public List<Change> findPartialChanges(SortedMap<String, String> files) throws OutputException {
+        requireCreatable();
+        Manifest previous = readManifest();
+        List<Change> changes = findWrites(files, previous);
+        String manifestBefore = read(Manifest.FILE_NAME);
+        if (manifestBefore != null) {
+            var digests = new TreeMap<>(previous.files());
+            files.forEach((path, text) -> digests.replace(path, Sha256.hex(text)));
+            var updated = new Manifest(topology, digests, previous.warnings());
+            addIfDifferent(Manifest.FILE_NAME, manifestBefore, updated.toJson(), changes);
         }
         return changes;
     }
 
-    private static void changed(String path, @Nullable String before, String after, List<Change> changes) {
+    // REMOVE: findChanges(files) or findPartialChanges(files)
+    public List<Change> changes(SortedMap<String, String> files, boolean whole) throws OutputException {
+        return whole ? findChanges(files) : findPartialChanges(files);
+    }
+
+    private List<Change> findWrites(SortedMap<String, String> files, Manifest previous) throws OutputException {
+        var changes = new ArrayList<Change>();
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            String before = read(file.getKey());
+            if (before != null && !before.equals(file.getValue())) {
+                requireGenerated(file.getKey(), before, previous);
+            }
+            addIfDifferent(file.getKey(), before, file.getValue(), changes);
+        }
+        return changes;
+    }
+
+    private static void addIfDifferent(String path, @Nullable String before, String after, List<Change> changes) {
         if (before == null) {
             changes.add(new Change(path, Change.Kind.ADD, "", after));
         } else if (!before.equals(after)) {
@@ -90,78 +117,75 @@ public record OutputDirectory(Path root, String topology) {
     }
 
     /**
-     * The kinds of warnings that are newer than this directory: the release that wrote it did not know them. None are if
-     * nothing was compiled into it.
+     * Returns the warning codes that the version of stretchc which wrote this directory did not know; none if nothing
+     * was compiled into it.
      */
     public SortedSet<String> newer() {
         var all = new TreeSet<>(Manifest.of(topology, new TreeMap<>()).warnings());
         try {
-            all.removeAll(manifest().warnings());
+            all.removeAll(readManifest().warnings());
             return all;
         } catch (OutputException e) {
-            return new TreeSet<>(); // whoever writes the directory is told
+            return new TreeSet<>(); // Writing the directory reports the error.
         }
     }
 
-    /** Checks that a file in the way was written by a compile: the manifest or its first line says so. */
-    private void ours(String path, String text, Manifest old) throws OutputException {
-        if (!old.files().containsKey(path) && !text.startsWith(MADE)) {
-            throw OutputException.of(Code.FS104, """
-                    The file %s is in the way, and stretchc did not write it.
-
-                    Move it elsewhere, or use another `--out`.""", root.resolve(path));
+    /** Only a file that the manifest lists, or that starts with the generated header, may be overwritten. */
+    private void requireGenerated(String path, String text, Manifest previous) throws OutputException {
+        if (!previous.files().containsKey(path) && !text.startsWith(GENERATED_HEADER)) {
+            throw new OutputException(
+                    Code.FS104,
+                    Messages.text("The file %s is in the way, and stretchc did not write it.", root.resolve(path)),
+                    "Move it elsewhere, or use another `--out`.");
         }
     }
 
-    /** Makes the changes. All new content is on disk before the first file is replaced. */
+    /** Applies the changes. All new content is written before the first file is replaced. */
     public void apply(List<Change> changes) throws OutputException {
         if (changes.isEmpty()) {
             return;
         }
-        for (Change c : changes) {
-            guard(c.path());
+        for (Change change : changes) {
+            requireRealParents(change.path());
         }
-        var staged = new ConcurrentSkipListMap<String, Path>();
+        var staged = new HashMap<String, Path>();
         try {
-            var faults = new ConcurrentLinkedQueue<IOException>();
-            changes.parallelStream().filter(Change::writes).forEach(c -> {
-                try {
-                    stage(c, staged);
-                } catch (IOException e) {
-                    faults.add(e); // an exception thrown from here would not wait for the other writers
+            for (Change change : changes) {
+                if (change.writesContent()) {
+                    stage(change, staged);
                 }
-            });
-            if (!faults.isEmpty()) {
-                throw faults.remove();
             }
-            for (Change c : changes) {
-                Path temporary = staged.get(c.path());
+            for (Change change : changes) {
+                Path temporary = staged.get(change.path());
                 if (temporary != null) {
-                    AtomicFile.replace(temporary, root.resolve(c.path()));
-                } else if (c.kind() == Change.Kind.REMOVE) {
-                    remove(root.resolve(c.path()));
+                    AtomicFile.replace(temporary, root.resolve(change.path()));
+                } else if (change.kind() == Change.Kind.REMOVE) {
+                    remove(root.resolve(change.path()));
                 }
             }
         } catch (IOException e) {
-            throw unreachable(e);
+            throw toOutputException(e);
         } finally {
-            staged.values().forEach(OutputDirectory::discard);
+            staged.values().forEach(OutputDirectory::deleteTemporary);
         }
     }
 
-    /** Writes a new file beside the target. What has its name already, perhaps a link, is removed and never opened. */
-    private void stage(Change c, Map<String, Path> staged) throws IOException {
-        Path target = root.resolve(c.path());
+    /**
+     * Writes a temporary file beside the target. Anything that has its name, such as a link, is removed and never
+     * opened.
+     */
+    private void stage(Change change, Map<String, Path> staged) throws IOException {
+        Path target = root.resolve(change.path());
         Path parent = Objects.requireNonNull(target.getParent(), "a file of a cluster has a directory");
         Files.createDirectories(parent);
         if (Files.isDirectory(target)) {
             throw new IOException(target + " is a directory");
         }
-        long process = ProcessHandle.current().pid();
-        Path temporary = parent.resolve(".stretchc-" + process + "-" + COUNTER.incrementAndGet() + ".tmp");
-        staged.put(c.path(), temporary);
+        long pid = ProcessHandle.current().pid();
+        Path temporary = parent.resolve(".stretchc-" + pid + "-" + TEMPORARY_FILE_COUNTER.incrementAndGet() + ".tmp");
+        staged.put(change.path(), temporary);
         Files.deleteIfExists(temporary);
-        Files.writeString(temporary, c.after(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        Files.writeString(temporary, change.after(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     }
 
     private void remove(Path file) throws IOException {
@@ -176,7 +200,7 @@ public record OutputDirectory(Path root, String topology) {
         }
     }
 
-    private static void discard(Path temporary) {
+    private static void deleteTemporary(Path temporary) {
         try {
             Files.deleteIfExists(temporary);
         } catch (IOException e) {
@@ -184,32 +208,26 @@ public record OutputDirectory(Path root, String topology) {
         }
     }
 
-    private Manifest next(Manifest old, SortedMap<String, String> files, boolean whole) {
-        var digests = new TreeMap<>(whole ? Map.of() : old.files());
-        files.forEach((path, text) -> {
-            if (whole || digests.containsKey(path)) {
-                digests.put(path, Sha256.hex(text));
-            }
-        });
-        return whole ? Manifest.of(topology, digests) : new Manifest(topology, digests, old.warnings());
-    }
-
-    private Manifest manifest() throws OutputException {
-        String text = read(Manifest.NAME);
+    private Manifest readManifest() throws OutputException {
+        String text = read(Manifest.FILE_NAME);
         if (text == null) {
             return Manifest.of(topology, new TreeMap<>());
         }
-        Path file = root.resolve(Manifest.NAME);
-        Manifest manifest = Manifest.parse(text).orElseThrow(() -> OutputException.of(Code.FS101, """
-                        The manifest %s is damaged.
-
-                        Restore it, or remove it; without it, no file of a former compile is removed.""", file));
+        Path file = root.resolve(Manifest.FILE_NAME);
+        Manifest manifest = Manifest.parse(text)
+                .orElseThrow(() -> new OutputException(
+                        Code.FS101,
+                        Messages.text("The manifest %s is damaged.", file),
+                        "Restore it, or remove it; without it, no file of a former compile is removed."));
         if (!manifest.topology().equals(topology)) {
-            throw OutputException.of(Code.FS102, """
-                    The directory %s was compiled from `%s`, not from `%s`.
-
-                    Give the clusters different names or use another `--out`; if the topology file was renamed, write its
-                    new name into %s.""", root, manifest.topology(), topology, file);
+            throw new OutputException(
+                    Code.FS102,
+                    Messages.text(
+                            "The directory %s was compiled from `%s`, not from `%s`.",
+                            root, manifest.topology(), topology),
+                    Messages.text("""
+    Give the clusters different names or use another `--out`; if the topology file was renamed, write its
+    new name into %s.""", file));
         }
         return manifest;
     }
@@ -222,12 +240,15 @@ public record OutputDirectory(Path root, String topology) {
         }
     }
 
+    /**
+     * Returns the content of a file: null if it does not exist, and an empty string if it cannot be a compiled file.
+     */
     private @Nullable String read(String path) throws OutputException {
-        guard(path);
+        requireRealParents(path);
         Path file = root.resolve(path);
         try {
             if (Files.isSymbolicLink(file)) {
-                return ""; // a link was not written by stretchc: it is replaced, and its target is not even read
+                return ""; // stretchc writes no links: this one is replaced, and its target is not read.
             }
             if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 return null;
@@ -235,8 +256,8 @@ public record OutputDirectory(Path root, String topology) {
             if (!Files.isRegularFile(file)) {
                 throw new IOException(file + (Files.isDirectory(file) ? " is a directory" : " is a pipe or a device"));
             }
-            if (Files.size(file) > LARGEST) {
-                return ""; // longer than any compiled file
+            if (Files.size(file) > MAX_FILE_BYTES) {
+                return ""; // It is larger than any compiled file.
             }
             byte[] bytes = Files.readAllBytes(file);
             return StandardCharsets.UTF_8
@@ -244,51 +265,58 @@ public record OutputDirectory(Path root, String topology) {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            return ""; // not UTF-8, so not a compiled file: it differs from every compiled text
+            return ""; // It is not UTF-8, so it differs from every compiled text.
         } catch (NoSuchFileException e) {
             return null;
         } catch (IOException e) {
-            throw unreachable(e);
+            throw toOutputException(e);
         }
     }
 
-    /** Checks that the directory can be created: some ancestor must be a directory, not a file. */
-    private void reachable() throws OutputException {
+    /** Checks that the nearest existing ancestor of the root is a directory. */
+    private void requireCreatable() throws OutputException {
         @Nullable Path nearest = root.toAbsolutePath();
         while (nearest != null && !Files.exists(nearest)) {
             nearest = nearest.getParent();
         }
         if (nearest != null && !Files.isDirectory(nearest)) {
-            throw unreachable(new IOException(nearest + " is not a directory"));
+            throw toOutputException(new IOException(nearest + " is not a directory"));
         }
     }
 
-    /** Checks that every parent of a file is a real directory: through a link, files elsewhere would be replaced. */
-    private void guard(String path) throws OutputException {
+    /** Checks that every parent of a file is a real directory. Writing through a link would replace files elsewhere. */
+    private void requireRealParents(String path) throws OutputException {
         @Nullable Path directory = root.resolve(path).getParent();
         while (directory != null && directory.startsWith(root)) {
             if (Files.isSymbolicLink(directory)) {
-                throw OutputException.of(Code.FS101, """
-                        The output directory %s is a symbolic link; stretchc never writes through one.
-
-                        Replace it by a directory, or name its target with `--out`.""", directory);
+                throw new OutputException(
+                        Code.FS101,
+                        Messages.text(
+                                "The output directory %s is a symbolic link; stretchc never writes through one.",
+                                directory),
+                        "Replace it by a directory, or name its target with `--out`.");
             }
             if (Files.exists(directory) && !Files.isDirectory(directory)) {
-                throw unreachable(new IOException(directory + " is not a directory"));
+                throw toOutputException(new IOException(directory + " is not a directory"));
             }
             directory = directory.getParent();
         }
     }
 
-    private OutputException unreachable(IOException e) {
-        String why = e instanceof AccessDeniedException denied
-                ? "permission for " + denied.getFile() + " is denied"
-                : e instanceof FileAlreadyExistsException exists
-                        ? exists.getFile() + " is not a directory"
-                        : Objects.toString(e.getMessage(), e.getClass().getSimpleName());
-        return OutputException.of(Code.FS101, """
-                The output directory %s cannot be used: %s.
+    private OutputException toOutputException(IOException failure) {
+        return new OutputException(
+                Code.FS101,
+                Messages.text("The output directory %s cannot be used: %s.", root, describe(failure)),
+                "Check that it is a directory with write permission, or name another one with `--out`.");
+    }
 
-                Check that it is a directory with write permission, or name another one with `--out`.""", root, why);
+    private static String describe(IOException failure) {
+        if (failure instanceof AccessDeniedException denied) {
+            return "permission for " + denied.getFile() + " is denied";
+        }
+        if (failure instanceof FileAlreadyExistsException exists) {
+            return exists.getFile() + " is not a directory";
+        }
+        return Objects.toString(failure.getMessage(), failure.getClass().getSimpleName());
     }
 }

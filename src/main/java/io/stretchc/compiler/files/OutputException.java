@@ -5,29 +5,29 @@ import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Messages;
 
-/** The output directory cannot be used. The message says why, and the fix says what to do. */
+/** Thrown if the output directory cannot be used. It carries a diagnostic code and a remedy. */
 public final class OutputException extends Exception {
     private final Code code;
     private final String fix;
 
-    private OutputException(Code code, String[] text) {
-        super(text[0]);
+    public OutputException(Code code, String message, String fix) {
+        super(message);
         this.code = code;
-        this.fix = text[1];
+        this.fix = fix;
     }
 
-    /** A fault of this kind; the text is like that of a {@link Diagnostic}. */
+    // REMOVE: new OutputException(code, message, remedy)
     @FormatMethod
     public static OutputException of(Code code, @FormatString String text, Object... values) {
-        return new OutputException(code, Messages.text(text, values).split("\n\n", 2));
+        String[] paragraphs = Messages.text(text, values).split("\n\n", 2);
+        return new OutputException(code, paragraphs[0], paragraphs[1]);
     }
 
-    /** The instruction what to do. */
+    /** Returns what the user should do. */
     public String fix() {
         return fix;
     }
 
-    /** The kind of the fault. */
     public Code code() {
         return code;
     }

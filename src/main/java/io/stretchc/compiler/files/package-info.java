@@ -1,3 +1,6 @@
-/** The output directory on disk: written atomically, cleaned up by its manifest, compared as a diff. */
+/**
+ * Writes compiled files to the output directory: each is replaced atomically, and a manifest tells which ones are
+ * obsolete. It also has the append-only file that journals use.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.compiler.files;

@@ -22,11 +22,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cluster, the backbone or a leaf cluster, ready to be checked and compiled.
+ * One cluster with all defaults applied: the backbone (the stretched cluster) or a leaf cluster.
  *
- * @param directory directory of its files, below the output directory
+ * @param directory the directory of its files, below the output directory
+ * @param servers the servers that normally run
+ * @param reserves the standby servers: arbiters, stand-ins and replacements
  * @param routes the addresses that every configuration lists as routes; empty if the only server needs no routes
- * @param path position of the cluster in the topology
+ * @param leafAccount the account that leaf nodes without credentials join
+ * @param remotes the connections of a leaf cluster to the backbone
+ * @param path the position of the cluster in the topology
  */
 public record ClusterModel(
         String name,
@@ -43,84 +47,82 @@ public record ClusterModel(
         Tls tls,
         List<LeafRemote> remotes,
         Path path) {
-    /** The position of the mapping that has its defaults, accounts and TLS. */
-    public Path base() {
+    /** Returns the position of its defaults, accounts and TLS settings, which for the backbone is the root. */
+    public Path settingsPath() {
         return path.segments().size() == 1 ? Path.ROOT : path;
     }
 
-    /** Servers and reserves: everything that gets a configuration. */
+    /** Returns the servers and the standbys: everything that gets a configuration. */
     public Stream<ServerModel> all() {
         return Stream.concat(servers.stream(), reserves.stream());
     }
 
-    /** The server with this name, if it is no reserve. */
+    /** Finds a server by name; standbys are not searched. */
     public Optional<ServerModel> server(ServerName server) {
         return servers.stream().filter(s -> s.name().equals(server)).findFirst();
     }
 
-    /** The files with secrets that configurations include, and that only the hosts have, by their paths from {@code accounts.conf}. */
+    /** Returns the included secret files, which exist only on the hosts, as paths relative to {@code accounts.conf}. */
     public SortedSet<String> secrets() {
         var files = new TreeSet<String>();
-        all().forEach(s -> {
-            if (s.extra().get("include") instanceof Setting.Text file) {
-                files.add(s.named(file.value()));
+        all().forEach(server -> {
+            if (server.extra().get("include") instanceof Setting.Text file) {
+                files.add(server.named(file.value()));
             }
         });
-        access.accounts().stream().flatMap(a -> a.users().stream()).forEach(u -> {
-            if (u.password() instanceof Password.IncludedFile file) {
+        access.accounts().stream().flatMap(a -> a.users().stream()).forEach(user -> {
+            if (user.password() instanceof Password.IncludedFile file) {
                 files.add(file.path());
             }
         });
         return files;
     }
 
-    /** The address of a server for clients. */
     public String url(ServerModel server) {
         return (tls.of("client") == null ? "nats://" : "tls://") + server.client();
     }
 
-    /** The addresses of all its servers for clients. */
+    /** Returns the client URLs of all declared servers. */
     public List<String> urls() {
         return servers.stream().filter(ServerModel::declared).map(this::url).toList();
     }
 
-    /** Members of the meta group. */
+    /** Returns the servers with JetStream, which are the peers of the meta group. */
     public List<ServerModel> voters() {
         return servers.stream().filter(ServerModel::votes).toList();
     }
 
-    /** Members of the meta group that have all of these tags. */
+    /** Returns the voters that match all of these placement tags. */
     public List<ServerModel> matching(List<String> tags) {
         return voters().stream().filter(s -> Tag.matches(s.tags(), tags)).toList();
     }
 
-    /** The sites in which these servers are. */
-    public List<SiteName> sites(Collection<ServerName> some) {
+    public List<SiteName> sites(Collection<ServerName> selected) {
         return servers.stream()
-                .filter(s -> some.contains(s.name()))
+                .filter(s -> selected.contains(s.name()))
                 .flatMap(s -> Stream.ofNullable(s.site()))
                 .distinct()
                 .toList();
     }
 
-    /** The servers of a site, without its reserves. */
+    /** Returns the servers of a site, without its standbys. */
     public List<ServerModel> in(SiteName site) {
         return servers.stream().filter(s -> site.equals(s.site())).toList();
     }
 
-    /** The server with this name, or those of the site with this name, without reserves. */
-    public List<ServerName> named(String word) {
+    /** Returns the server with this name, or the servers of the site with this name, without standbys. */
+    public List<ServerName> named(String serverOrSite) {
         return servers.stream()
-                .filter(s ->
-                        s.name().text().equals(word) || String.valueOf(s.site()).equals(word))
+                .filter(s -> s.name().text().equals(serverOrSite)
+                        || String.valueOf(s.site()).equals(serverOrSite))
                 .map(ServerModel::name)
                 .toList();
     }
 
     /**
-     * Returns whether the cluster is one server that nothing else joins. A clustered nats-server expects a meta group
-     * of at least two, and alone never elects a leader (2.9 to 2.15), so such a server is configured without a cluster.
-     * One without JetStream has a cluster if the topology names its port for routes.
+     * Returns whether the only server runs without a {@code cluster} block. A clustered nats-server expects a meta
+     * group of at least two, and never elects a leader on its own (2.9 to 2.15). A server without JetStream is
+     * clustered if the topology declares its route port.
      */
     public boolean lone() {
         return servers.size() == 1
@@ -129,65 +131,60 @@ public record ClusterModel(
                 && (routes.isEmpty() || servers.get(0).votes());
     }
 
-    /** Returns whether its servers elect a leader for JetStream. */
     public boolean hasMetaGroup() {
         return !lone() && !voters().isEmpty();
     }
 
-    /** Returns whether its servers open a port for routes. */
-    public boolean routed() {
+    public boolean hasRoutePort() {
         return !lone() && !routes.isEmpty();
     }
 
-    /** The reserves with this role. */
     public List<ServerModel> reserves(Role role) {
         return reserves.stream().filter(r -> r.role() == role).toList();
     }
 
-    /** The replacements that are declared for a server, under new names. */
+    /** Returns the later generations of a server, which take its place under new names. */
     public List<ServerModel> replacements(String server) {
-        Path place = all().filter(s -> s.name().text().equals(server))
+        Path declaration = all().filter(s -> s.name().text().equals(server))
                 .map(ServerModel::path)
                 .findFirst()
                 .orElse(Path.ROOT);
         return reserves(Role.REPLACEMENT).stream()
-                .filter(r -> r.path().equals(place))
+                .filter(r -> r.path().equals(declaration))
                 .toList();
     }
 
-    /** Returns whether another server may run on the host of this one. A replacement never runs beside what it replaces. */
+    /** Returns whether another server may run on the same host. A replacement never runs together with its original. */
     public boolean besideAnother(ServerModel server) {
-        return all().anyMatch(o -> !o.equals(server)
-                && o.host().equals(server.host())
-                && o.role() != Role.REPLACEMENT
+        return all().anyMatch(other -> !other.equals(server)
+                && other.host().equals(server.host())
+                && other.role() != Role.REPLACEMENT
                 && server.role() != Role.REPLACEMENT);
     }
 
-    /** The same cluster with other reserves. */
-    public ClusterModel withReserves(List<ServerModel> others) {
-        return grouped(servers, others);
+    public ClusterModel withReserves(List<ServerModel> otherStandbys) {
+        return withServers(servers, otherStandbys);
     }
 
     /**
-     * The same cluster after the servers of a site were replaced: its replacements are its servers now.
+     * Returns the cluster in which replacements have taken the place of the servers of a site.
      *
-     * @param generation the replacements of the site that run
+     * @param generation the replacements that run
      */
     public ClusterModel replaced(SiteName site, List<ServerModel> generation) {
-        var now = new ArrayList<>(servers);
-        now.removeAll(in(site));
-        generation.forEach(r -> now.add(r.with(Role.SERVER, r.site())));
-        return grouped(
-                now, reserves.stream().filter(r -> !generation.contains(r)).toList());
+        var newServers = new ArrayList<>(servers);
+        newServers.removeAll(in(site));
+        generation.forEach(r -> newServers.add(r.withRoleAndSite(Role.SERVER, r.site())));
+        return withServers(
+                newServers,
+                reserves.stream().filter(r -> !generation.contains(r)).toList());
     }
 
-    /** The same cluster without some of its servers. */
-    public ClusterModel without(List<ServerModel> some) {
-        return grouped(servers.stream().filter(s -> !some.contains(s)).toList(), reserves);
+    public ClusterModel without(List<ServerModel> selected) {
+        return withServers(servers.stream().filter(s -> !selected.contains(s)).toList(), reserves);
     }
 
-    /** The same cluster with other servers and reserves. */
-    ClusterModel grouped(List<ServerModel> otherServers, List<ServerModel> otherReserves) {
+    ClusterModel withServers(List<ServerModel> otherServers, List<ServerModel> otherStandbys) {
         return new ClusterModel(
                 name,
                 domain,
@@ -195,7 +192,7 @@ public record ClusterModel(
                 uniqueTag,
                 directory,
                 otherServers,
-                otherReserves,
+                otherStandbys,
                 routes,
                 access,
                 leafAccount,
@@ -206,9 +203,9 @@ public record ClusterModel(
     }
 
     /**
-     * A connection to the backbone.
+     * A connection from a leaf cluster to the backbone.
      *
-     * @param addresses leaf listeners of the backbone
+     * @param addresses the leaf listeners of the backbone
      */
     public record LeafRemote(
             AccountName account,

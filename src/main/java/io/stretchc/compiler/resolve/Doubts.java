@@ -5,70 +5,68 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The parts of a topology in which the schema found faults. Rules do not judge what depends on them: a mistake is
- * reported once, not again for each of its consequences.
+ * The paths of a topology that have schema errors. Rules skip what depends on them, so that an error is reported once
+ * and not again for each of its consequences.
  */
 public final class Doubts {
-    private final TreeSet<String> broken = new TreeSet<>();
+    /** Each ends with a slash, so that a prefix matches complete segments only. */
+    private final TreeSet<String> invalidPaths = new TreeSet<>();
 
     Doubts(List<Path> paths) {
-        paths.forEach(p -> broken.add(p + "/"));
+        paths.forEach(p -> invalidPaths.add(p + "/"));
     }
 
-    /** Returns whether anything at this path, below it, or in the defaults that apply to it is broken. */
-    public boolean about(Path path) {
-        if (broken.isEmpty()) {
+    /** Returns whether there is an error at this path, below it, or in the defaults that apply to it. */
+    public boolean affects(Path path) {
+        if (invalidPaths.isEmpty()) {
             return false;
         }
-        if (anyBelow("/defaults/") || anyBelow(path + "/")) {
+        if (hasErrorWithPrefix("/defaults/") || hasErrorWithPrefix(path + "/")) {
             return true;
         }
-        for (Path p = path.parent(); p != null && p.parent() != null; p = p.parent()) {
-            if (anyBelow(p.child("defaults") + "/")) {
+        for (Path ancestor = path.parent();
+                ancestor != null && ancestor.parent() != null;
+                ancestor = ancestor.parent()) {
+            if (hasErrorWithPrefix(ancestor.child("defaults") + "/")) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Returns whether the schema found no fault at all. */
-    public boolean none() {
-        return broken.isEmpty();
+    public boolean isEmpty() {
+        return invalidPaths.isEmpty();
     }
 
-    /** Returns whether this value itself is broken. */
-    public boolean exactly(Path path) {
-        return !broken.isEmpty() && broken.contains(path + "/");
+    public boolean hasErrorAt(Path path) {
+        return !invalidPaths.isEmpty() && invalidPaths.contains(path + "/");
     }
 
-    /** Returns whether this value, or anything in it, is broken. */
-    public boolean within(Path path) {
-        return anyBelow(path + "/");
+    /** Returns whether there is an error at this path or below it. */
+    public boolean hasErrorWithin(Path path) {
+        return hasErrorWithPrefix(path + "/");
     }
 
-    /** Returns whether the content of a list is unclear: the list, a whole entry, or a key of an entry is broken. */
-    public boolean aboutEntries(Path list) {
-        return downTo(2, list);
+    /** Returns whether the entries of a list are unreliable: the list, an entry, or a key of an entry has an error. */
+    public boolean affectsEntries(Path list) {
+        return hasErrorWithinLevels(2, list);
     }
 
-    /**
-     * Returns whether the content of a mapping is unclear: the mapping, or the whole value of one of its keys, is
-     * broken.
-     */
-    public boolean aboutKeys(Path mapping) {
-        return downTo(1, mapping);
+    /** Returns whether the keys of a mapping are unreliable: the mapping or one of its direct values has an error. */
+    public boolean affectsKeys(Path mapping) {
+        return hasErrorWithinLevels(1, mapping);
     }
 
-    private boolean downTo(int levels, Path path) {
+    private boolean hasErrorWithinLevels(int levels, Path path) {
         String prefix = path + "/";
         int deepest = path.segments().size() + levels;
-        return broken.tailSet(prefix).stream()
+        return invalidPaths.tailSet(prefix).stream()
                 .takeWhile(p -> p.startsWith(prefix))
                 .anyMatch(p -> p.chars().filter(c -> c == '/').count() - 1 <= deepest);
     }
 
-    private boolean anyBelow(String prefix) {
-        String next = broken.ceiling(prefix);
+    private boolean hasErrorWithPrefix(String prefix) {
+        String next = invalidPaths.ceiling(prefix);
         return next != null && next.startsWith(prefix);
     }
 }

@@ -14,103 +14,109 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Makes arbiters and stand-ins that the topology does not declare, on free ports of a host of the site. */
+/** Creates arbiters and stand-ins that the topology does not declare, on free ports of a host in one site. */
 public final class ReserveFactory {
-    private static final Pattern NUMBERED = Pattern.compile("(.*?)(\\d{1,6})");
-    private static final Pattern GENERATION = Pattern.compile("\\.\\d{1,3}$");
+    private static final Pattern NUMBERED_NAME = Pattern.compile("(.*?)(\\d{1,6})");
+    private static final Pattern GENERATION_SUFFIX = Pattern.compile("\\.\\d{1,3}$");
     private static final int LAST_PORT = 65_535;
     private static final int FIRST_PORT = 1024;
-    private static final String NOWHERE = "nope";
+    private static final String UNMATCHED_TAG_VALUE = "nope";
 
     private final ClusterModel cluster;
     private final Site site;
-    private final Set<String> names = new LinkedHashSet<>();
-    private final Set<String> ports = new LinkedHashSet<>();
+    private final Set<String> usedNames = new LinkedHashSet<>();
+    private final Set<String> usedSockets = new LinkedHashSet<>();
 
-    /** A factory for reserves of a cluster that run in a site. */
+    /** Creates a factory for standbys that run in this site. */
     public ReserveFactory(ClusterModel cluster, Site site) {
         this.cluster = cluster;
         this.site = site;
         cluster.all().forEach(s -> {
-            names.add(s.name().text());
-            s.ports().byPurpose().values().forEach(p -> ports.add(socket(s.host(), p)));
+            usedNames.add(s.name().text());
+            s.ports().byPurpose().values().forEach(p -> usedSockets.add(socketKey(s.host(), p)));
         });
     }
 
-    /** Keeps new arbiters from getting these names. */
-    public ReserveFactory avoiding(List<ServerName> taken) {
-        taken.forEach(name -> names.add(name.text()));
+    /** Prevents new arbiters from getting these names. */
+    public ReserveFactory avoidingNames(List<ServerName> taken) {
+        taken.forEach(name -> usedNames.add(name.text()));
         return this;
     }
 
-    /** This many arbiters: first those declared for the site, then new ones like the last of them. */
+    /** Returns this many arbiters: first those that the site declares, then new ones modelled on the last of them. */
     public List<ServerModel> arbiters(int count) {
-        var result =
-                new ArrayList<>(declared(Role.ARBITER).stream().limit(count).toList());
+        var result = new ArrayList<>(
+                declaredInSite(Role.ARBITER).stream().limit(count).toList());
         while (result.size() < count) {
-            ServerModel like = result.isEmpty() ? pattern() : result.get(result.size() - 1);
-            var name = new ServerName(nextName(like.name().text()));
-            result.add(made(like, name, Role.ARBITER, nowhere(name, like)));
+            ServerModel template = result.isEmpty() ? templateServer() : result.get(result.size() - 1);
+            var name = new ServerName(claimNextName(template.name().text()));
+            result.add(createStandby(template, name, Role.ARBITER, arbiterTags(name, template)));
         }
         return result;
     }
 
-    /** This many arbiters beyond those that the site declares. */
+    /** Returns this many arbiters in addition to those that the site declares. */
     public List<ServerModel> newArbiters(int count) {
-        int declared = declared(Role.ARBITER).size();
+        int declared = declaredInSite(Role.ARBITER).size();
         return arbiters(declared + count).subList(declared, declared + count);
     }
 
-    /** Stand-ins for these servers; a stand-in that the site declares is used where there is one. */
+    /** Returns a stand-in for each server, preferring one that the site declares. */
     public List<ServerModel> standIns(List<ServerName> lost) {
         return lost.stream()
-                .map(name -> declared(Role.STAND_IN).stream()
+                .map(name -> declaredInSite(Role.STAND_IN).stream()
                         .filter(s -> s.name().equals(name))
                         .findFirst()
-                        .orElseGet(() -> made(pattern(), name, Role.STAND_IN, standInTags(cluster, name))))
+                        .orElseGet(
+                                () -> createStandby(templateServer(), name, Role.STAND_IN, standInTags(cluster, name))))
                 .toList();
     }
 
-    private List<ServerModel> declared(Role role) {
-        return here(cluster.reserves(role));
+    private List<ServerModel> declaredInSite(Role role) {
+        return filterInSite(cluster.reserves(role));
     }
 
-    private List<ServerModel> here(List<ServerModel> servers) {
-        return servers.stream().filter(this::isHere).toList();
+    private List<ServerModel> filterInSite(List<ServerModel> servers) {
+        return servers.stream().filter(this::isInSite).toList();
     }
 
     /**
-     * The server that a new one is modelled on and whose host it shares: the site's last server, or else its last
-     * reserve. If the site has neither, it is the cluster's last server, and the host is the default of the site.
+     * Returns the server that a new standby is modelled on and shares a host with: the site's last server, or else its
+     * last standby. If the site has neither, it is the cluster's last server, and the standby gets the default host of
+     * the site.
      */
-    private ServerModel pattern() {
-        return Stream.of(here(cluster.servers()), here(cluster.reserves()), cluster.servers())
-                .filter(some -> !some.isEmpty())
+    private ServerModel templateServer() {
+        return Stream.of(filterInSite(cluster.servers()), filterInSite(cluster.reserves()), cluster.servers())
+                .filter(servers -> !servers.isEmpty())
                 .findFirst()
-                .map(some -> some.get(some.size() - 1))
+                .map(servers -> servers.get(servers.size() - 1))
                 .orElseThrow(() -> new IllegalStateException("a cluster without servers needs no reserve"));
     }
 
-    private boolean isHere(ServerModel server) {
+    private boolean isInSite(ServerModel server) {
         return site.name().equals(server.site());
     }
 
-    private String nextName(String name) {
-        String first = GENERATION.matcher(name).replaceFirst(""); // us_3.1 is us_3 anew; us_4 is next
-        Matcher m = NUMBERED.matcher(first);
-        String base = m.matches() ? m.group(1) : first + "_";
-        int number = m.matches() ? Integer.parseInt(m.group(2)) + 1 : 2;
-        while (!names.add(base + number)) {
+    private String claimNextName(String name) {
+        String withoutGeneration =
+                GENERATION_SUFFIX.matcher(name).replaceFirst(""); // After us_3.1 comes us_4, not us_3.2.
+        Matcher matcher = NUMBERED_NAME.matcher(withoutGeneration);
+        String base = matcher.matches() ? matcher.group(1) : withoutGeneration + "_";
+        int number = matcher.matches() ? Integer.parseInt(matcher.group(2)) + 1 : 2;
+        while (!usedNames.add(base + number)) {
             number++;
         }
         return base + number;
     }
 
-    private String unique(ServerName name) {
+    private String uniqueTag(ServerName name) {
         return cluster.uniqueTag().prefix() + name;
     }
 
-    /** Only tags tell a running stand-in from the drained server of the same name, so they must differ. */
+    /**
+     * Returns the tags of a stand-in. Only tags distinguish it from the drained server of the same name, so they
+     * differ.
+     */
     public static List<String> standInTags(ClusterModel cluster, ServerName name) {
         String unique = cluster.uniqueTag().prefix() + name;
         List<String> tags = List.of(unique);
@@ -120,64 +126,66 @@ public final class ReserveFactory {
         return ambiguous ? List.of(unique, "stand-in") : tags;
     }
 
-    /** Tags that no placement asks for: those of a declared arbiter, or values that no server has. */
-    private List<String> nowhere(ServerName name, ServerModel like) {
+    /** Returns tags that match no placement: those of a declared arbiter, or a value that no server has. */
+    private List<String> arbiterTags(ServerName name, ServerModel template) {
         String prefix = cluster.uniqueTag().prefix();
         var tags = new ArrayList<String>();
         if (!prefix.isEmpty()) {
-            tags.add(unique(name));
+            tags.add(uniqueTag(name));
         }
-        if (like.role() == Role.ARBITER) {
-            like.tags().stream().filter(t -> !Tag.isUnique(t, prefix)).forEach(tags::add);
+        if (template.role() == Role.ARBITER) {
+            template.tags().stream().filter(t -> !Tag.isUnique(t, prefix)).forEach(tags::add);
         } else {
-            tags.add("dc:" + NOWHERE);
+            tags.add("dc:" + UNMATCHED_TAG_VALUE);
         }
         return tags;
     }
 
-    private ServerModel made(ServerModel like, ServerName name, Role role, List<String> tags) {
-        String usual = site.defaults().host();
-        String host = isHere(like) || usual == null ? like.host() : usual;
-        var opened = new TreeMap<>(like.ports().byPurpose());
-        opened.keySet().retainAll(List.of("client", "cluster", "monitor", "gateway"));
+    private ServerModel createStandby(ServerModel template, ServerName name, Role role, List<String> tags) {
+        String defaultHost = site.defaults().host();
+        String host = isInSite(template) || defaultHost == null ? template.host() : defaultHost;
+        var ports = new TreeMap<>(template.ports().byPurpose());
+        ports.keySet().retainAll(List.of("client", "cluster", "monitor", "gateway"));
         return new ServerModel(
                 name,
                 role,
                 site.name(),
                 site.name(),
                 host,
-                like.listen(),
-                like.advertise(),
-                new Ports(opened).with(port -> free(host, port)),
-                store(like, name, role),
-                like.monitoring(),
-                like.limits(),
-                true,
-                like.syncInterval(),
+                template.listen(),
+                template.advertise(),
+                new Ports(ports).with(port -> claimFreePort(host, port)),
+                storeDirectory(template, name, role),
+                template.monitoring(),
+                template.limits(),
+                /* votes= */ true,
+                template.syncInterval(),
                 tags,
-                like.extra(),
+                template.extra(),
                 Path.ROOT,
-                false);
+                /* doubtful= */ false);
     }
 
-    private static String store(ServerModel like, ServerName name, Role role) {
-        String own = role == Role.STAND_IN ? name + "-stand-in" : name.text();
-        String pattern = like.name().text();
-        int at = like.storeDir().lastIndexOf(pattern);
-        return at < 0
-                ? like.storeDir() + "-" + own
-                : like.storeDir().substring(0, at) + own + like.storeDir().substring(at + pattern.length());
+    private static String storeDirectory(ServerModel template, ServerName name, Role role) {
+        String directoryName = role == Role.STAND_IN ? name + "-stand-in" : name.text();
+        String templateName = template.name().text();
+        int index = template.storeDir().lastIndexOf(templateName);
+        return index < 0
+                ? template.storeDir() + "-" + directoryName
+                : template.storeDir().substring(0, index)
+                        + directoryName
+                        + template.storeDir().substring(index + templateName.length());
     }
 
-    private int free(String host, int from) {
+    private int claimFreePort(String host, int from) {
         int port = from;
-        while (!ports.add(socket(host, port))) {
+        while (!usedSockets.add(socketKey(host, port))) {
             port = port == LAST_PORT ? FIRST_PORT : port + 1;
         }
         return port;
     }
 
-    private static String socket(String host, int port) {
+    private static String socketKey(String host, int port) {
         return (HostPort.loopback(host) ? "127.0.0.1" : host) + " " + port;
     }
 }

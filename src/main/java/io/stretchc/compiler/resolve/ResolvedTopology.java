@@ -13,17 +13,19 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A topology with every default filled in.
+ * A topology with all defaults applied.
  *
- * @param doubts the parts in which the schema found faults
+ * @param source the topology as it was declared
+ * @param backbone the stretched cluster, which the leaf clusters connect to
+ * @param doubts the paths that have schema errors
  */
 public record ResolvedTopology(Topology source, ClusterModel backbone, List<ClusterModel> leafClusters, Doubts doubts) {
-    /** The same topology with other streams. */
+    /** Returns a copy with these streams instead of the declared ones. */
     public ResolvedTopology withStreams(Collection<StreamSpec> streams) {
         return new ResolvedTopology(source.withStreams(streams), backbone, leafClusters, doubts);
     }
 
-    /** Returns this topology with further standby servers, except those that it has already by name and role. */
+    /** Returns a copy with additional standby servers. One whose name and role already exist is skipped. */
     public ResolvedTopology withStandbys(List<ServerModel> standbys) {
         var reserves = new ArrayList<>(backbone.reserves());
         for (ServerModel standby : standbys) {
@@ -34,28 +36,28 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
         return new ResolvedTopology(source, backbone.withReserves(reserves), leafClusters, doubts);
     }
 
-    /** Returns whether the servers of a cluster are unknown, because the schema refused the part that lists them. */
+    /** Returns whether the servers of a cluster are unknown, because the part that lists them has a schema error. */
     public boolean membersUnclear(ClusterModel cluster) {
         return cluster.path().equals(backbone.path())
-                ? source.sites().isEmpty() || doubts.aboutEntries(Path.ROOT.child("sites"))
-                : doubts.aboutKeys(cluster.path());
+                ? source.sites().isEmpty() || doubts.affectsEntries(Path.ROOT.child("sites"))
+                : doubts.affectsKeys(cluster.path());
     }
 
-    /** Every name that a server of the backbone has, is to have, or had before it was replaced. */
+    /** Returns the names of all servers and standbys of the backbone, including those of earlier generations. */
     public List<ServerName> everyName() {
         var names = new TreeSet<ServerName>();
         backbone.all().forEach(m -> names.add(m.name()));
         for (Site site : source.sites()) {
             for (ServerSpec spec : site.servers()) {
-                for (int g = 0; g <= spec.generation(); g++) {
-                    names.add(spec.nameIn(g));
+                for (int generation = 0; generation <= spec.generation(); generation++) {
+                    names.add(spec.nameIn(generation));
                 }
             }
         }
         return List.copyOf(names);
     }
 
-    /** The backbone, then the leaf clusters. */
+    /** Returns the backbone, followed by the leaf clusters. */
     public List<ClusterModel> clusters() {
         return Stream.concat(Stream.of(backbone), leafClusters.stream()).toList();
     }

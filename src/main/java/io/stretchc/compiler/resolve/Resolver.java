@@ -18,44 +18,55 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Fills in defaults: settings from the outer level to the inner, tags, addresses, routes. */
+/**
+ * Turns a declared topology into a {@link ResolvedTopology}. It applies defaults (a server overrides its site, and a
+ * site overrides the topology), and derives tags, addresses and routes.
+ */
 public record Resolver(Topology topology, Doubts doubts) {
     /**
      * Resolves a topology.
      *
-     * @param broken paths that the schema refused; servers with such a path are marked as doubtful
+     * @param invalidPaths the paths with schema errors; the servers that they affect are marked as doubtful
      */
-    public static ResolvedTopology resolve(Topology topology, List<Path> broken) {
-        return new Resolver(topology, new Doubts(broken)).resolve();
+    public static ResolvedTopology resolve(Topology topology, List<Path> invalidPaths) {
+        return new Resolver(topology, new Doubts(invalidPaths)).resolveTopology();
     }
 
-    private ResolvedTopology resolve() {
-        ClusterModel backbone = backbone();
-        var leafs = new ArrayList<ClusterModel>();
+    private ResolvedTopology resolveTopology() {
+        ClusterModel backbone = resolveBackbone();
+        var leafClusters = new ArrayList<ClusterModel>();
         Path.ROOT
                 .child("leaf_clusters")
-                .each(topology.leafClusters(), (leaf, at) -> leafs.add(leaf(leaf, backbone, at)));
-        return new ResolvedTopology(topology, backbone, leafs, doubts);
+                .each(topology.leafClusters(), (leaf, at) -> leafClusters.add(resolveLeafCluster(leaf, backbone, at)));
+        return new ResolvedTopology(topology, backbone, leafClusters, doubts);
     }
 
-    private ClusterModel backbone() {
+    private ClusterModel resolveBackbone() {
         var servers = new ArrayList<ServerModel>();
-        var reserves = new ArrayList<ServerModel>();
-        UniqueTag unique = topology.cluster().uniqueTag();
-        Path.ROOT.child("sites").each(topology.sites(), (site, at) -> {
-            ServerSettings base = site.defaults().over(topology.defaults());
-            at.child("servers").each(site.servers(), (spec, path) -> {
-                for (int g = spec.generation(); g <= spec.generation() + site.replacements(); g++) {
-                    Role role = g == spec.generation() ? Role.SERVER : Role.REPLACEMENT;
-                    ServerModel server = model(spec, spec.nameIn(g), role, site, base, unique, path);
-                    (role == Role.SERVER ? servers : reserves).add(server);
+        var standbys = new ArrayList<ServerModel>();
+        UniqueTag uniqueTag = topology.cluster().uniqueTag();
+        Path.ROOT.child("sites").each(topology.sites(), (site, sitePath) -> {
+            ServerSettings defaults = site.defaults().over(topology.defaults());
+            sitePath.child("servers").each(site.servers(), (spec, path) -> {
+                for (int generation = spec.generation();
+                        generation <= spec.generation() + site.replacements();
+                        generation++) {
+                    Role role = generation == spec.generation() ? Role.SERVER : Role.REPLACEMENT;
+                    ServerModel server =
+                            resolveServer(spec, spec.nameIn(generation), role, site, defaults, uniqueTag, path);
+                    if (role == Role.SERVER) {
+                        servers.add(server);
+                    } else {
+                        standbys.add(server);
+                    }
                 }
             });
-            at.child("arbiters").each(site.arbiters(), (spec, path) -> {
-                reserves.add(model(spec, spec.currentName(), Role.ARBITER, site, base, unique, path));
+            sitePath.child("arbiters").each(site.arbiters(), (spec, path) -> {
+                standbys.add(resolveServer(spec, spec.currentName(), Role.ARBITER, site, defaults, uniqueTag, path));
             });
-            at.child("stand_ins").each(site.standIns(), (spec, path) -> {
-                reserves.add(model(spec, runningName(spec.name()), Role.STAND_IN, site, base, unique, path));
+            sitePath.child("stand_ins").each(site.standIns(), (spec, path) -> {
+                standbys.add(resolveServer(
+                        spec, currentNameOf(spec.name()), Role.STAND_IN, site, defaults, uniqueTag, path));
             });
         });
         Stream<ServerSettings> settings = topology.sites().stream()
@@ -69,8 +80,8 @@ public record Resolver(Topology topology, Doubts doubts) {
                 cluster.uniqueTag(),
                 cluster.name(),
                 servers,
-                reserves,
-                unrouted(servers, reserves, settings) ? List.of() : routes(servers, cluster.routes()),
+                standbys,
+                needsNoRoutePort(servers, standbys, settings) ? List.of() : selectRoutes(servers, cluster.routes()),
                 topology.access(),
                 topology.leafAccount(),
                 topology.gateway(),
@@ -80,19 +91,19 @@ public record Resolver(Topology topology, Doubts doubts) {
     }
 
     /**
-     * Returns whether the only server needs no port for routes: it has no JetStream, which does not start with a gateway and
-     * without routes (2.10.27, 2.15.3), and no settings name the port.
+     * Returns whether there is only one server, without JetStream and without a declared route port. JetStream would
+     * not start with a gateway and without routes (2.10.27, 2.15.3).
      */
-    private static boolean unrouted(
-            List<ServerModel> servers, List<ServerModel> reserves, Stream<ServerSettings> settings) {
+    private static boolean needsNoRoutePort(
+            List<ServerModel> servers, List<ServerModel> standbys, Stream<ServerSettings> settings) {
         return servers.size() == 1
-                && reserves.isEmpty()
+                && standbys.isEmpty()
                 && !servers.get(0).votes()
                 && settings.noneMatch(s -> s.ports().byPurpose().containsKey("cluster"));
     }
 
-    /** A stand-in is for the server that is declared under the name, whatever its generation. */
-    private ServerName runningName(ServerName declared) {
+    /** A stand-in takes the name of the current generation of the server that it is declared for. */
+    private ServerName currentNameOf(ServerName declared) {
         return topology.sites().stream()
                 .flatMap(s -> s.servers().stream())
                 .filter(s -> s.name().equals(declared))
@@ -101,10 +112,11 @@ public record Resolver(Topology topology, Doubts doubts) {
                 .orElse(declared);
     }
 
-    private ClusterModel leaf(LeafCluster leaf, ClusterModel backbone, Path at) {
+    private ClusterModel resolveLeafCluster(LeafCluster leaf, ClusterModel backbone, Path leafPath) {
         var servers = new ArrayList<ServerModel>();
-        at.child("servers").each(leaf.servers(), (spec, path) -> {
-            servers.add(model(spec, spec.currentName(), Role.SERVER, null, leaf.defaults(), leaf.uniqueTag(), path));
+        leafPath.child("servers").each(leaf.servers(), (spec, path) -> {
+            servers.add(resolveServer(
+                    spec, spec.currentName(), Role.SERVER, null, leaf.defaults(), leaf.uniqueTag(), path));
         });
         Stream<ServerSettings> settings =
                 leaf.servers().stream().map(s -> s.settings().over(leaf.defaults()));
@@ -116,16 +128,16 @@ public record Resolver(Topology topology, Doubts doubts) {
                 backbone.directory() + "/leafs/" + leaf.name(),
                 servers,
                 List.of(),
-                unrouted(servers, List.of(), settings) ? List.of() : routes(servers, leaf.routes()),
+                needsNoRoutePort(servers, List.of(), settings) ? List.of() : selectRoutes(servers, leaf.routes()),
                 leaf.access(),
                 null,
                 null,
                 leaf.tls(),
-                leaf.remotes().stream().map(r -> remote(r, backbone)).toList(),
-                at);
+                leaf.remotes().stream().map(r -> resolveRemote(r, backbone)).toList(),
+                leafPath);
     }
 
-    private static ClusterModel.LeafRemote remote(LeafCluster.Remote remote, ClusterModel backbone) {
+    private static ClusterModel.LeafRemote resolveRemote(LeafCluster.Remote remote, ClusterModel backbone) {
         List<HostPort> addresses = backbone.servers().stream()
                 .filter(s -> remote.sites().isEmpty() || remote.sites().contains(s.site()))
                 .flatMap(s -> Stream.ofNullable(s.ports().leaf()).map(port -> new HostPort(s.host(), port)))
@@ -135,62 +147,66 @@ public record Resolver(Topology topology, Doubts doubts) {
     }
 
     /**
-     * The routes: those of the regular servers only. Reserves never appear, since an empty nats-server expects a meta
-     * group as large as the number of its routes, so a listed arbiter would raise the quorum.
+     * Selects the routes from the regular servers. Standbys are never listed: an empty nats-server expects a meta group
+     * as large as the number of its routes, so a listed arbiter would raise the quorum.
      */
-    private static List<HostPort> routes(List<ServerModel> servers, RouteSeeds seeds) {
+    private static List<HostPort> selectRoutes(List<ServerModel> servers, RouteSeeds seeds) {
         Integer perSite = seeds.perSite();
-        var taken = new LinkedHashMap<@Nullable SiteName, Integer>();
+        var countBySite = new LinkedHashMap<@Nullable SiteName, Integer>();
         return servers.stream()
-                .filter(s -> taken.merge(s.site(), 1, Integer::sum) <= (perSite == null ? servers.size() : perSite))
+                .filter(s ->
+                        countBySite.merge(s.site(), 1, Integer::sum) <= (perSite == null ? servers.size() : perSite))
                 .map(ServerModel::route)
                 .toList();
     }
 
-    /** A server with its defaults. Arbiters and stand-ins inherit no tags, since no stream is for them. */
-    private ServerModel model(
+    /**
+     * Applies the defaults to a server. Arbiters and stand-ins inherit no tags, because they must never hold a stream.
+     */
+    private ServerModel resolveServer(
             ServerSpec spec,
             ServerName name,
             Role role,
             @Nullable Site site,
-            ServerSettings base,
-            UniqueTag unique,
+            ServerSettings defaults,
+            UniqueTag uniqueTag,
             Path path) {
-        ServerSettings s = spec.settings().over(base);
-        Site from = role.votesOnly() ? null : site;
-        String dc = spec.dc() == null && from != null ? from.dc() : spec.dc();
-        String region = spec.region() == null && from != null ? from.region() : spec.region();
+        ServerSettings settings = spec.settings().over(defaults);
+        Site tagSource = role.votesOnly() ? null : site;
+        String dc = spec.dc() == null && tagSource != null ? tagSource.dc() : spec.dc();
+        String region = spec.region() == null && tagSource != null ? tagSource.region() : spec.region();
         var tags = new LinkedHashSet<String>();
         if (region != null) {
             tags.add("region:" + region);
         }
-        if (!unique.prefix().isEmpty() && (spec.unique() != null || unique.generated())) {
-            tags.add(unique.prefix() + (spec.unique() == null ? name.text() : spec.unique()));
+        if (!uniqueTag.prefix().isEmpty() && (spec.unique() != null || uniqueTag.generated())) {
+            tags.add(uniqueTag.prefix() + (spec.unique() == null ? name.text() : spec.unique()));
         }
         if (dc != null) {
             tags.add("dc:" + dc);
         }
-        tags.addAll(role.votesOnly() ? spec.settings().tags() : s.tags());
-        SiteName place = site == null ? null : site.name();
-        // a stand-in starts empty, so its name never leads it to the directory of the server whose name it has
-        String owner = role == Role.STAND_IN ? name + "-stand-in" : name.text();
+        tags.addAll(role.votesOnly() ? spec.settings().tags() : settings.tags());
+        SiteName siteName = site == null ? null : site.name();
+        // A stand-in must start empty, so it never gets the store directory of its original.
+        String storeOwner = role == Role.STAND_IN ? name + "-stand-in" : name.text();
         return new ServerModel(
                 name,
                 role,
-                place,
-                place,
-                s.host() == null ? "127.0.0.1" : s.host(),
-                s.listen() == null ? "0.0.0.0" : s.listen(),
-                s.advertise() != null && s.advertise(),
-                s.ports().over(Ports.USUAL),
-                ServerModel.named(s.storeDir() == null ? "./{server}" : s.storeDir(), owner, place),
-                s.monitoring(),
-                s.limits(),
-                s.jetstream() == null || s.jetstream(),
-                s.syncInterval(),
+                siteName,
+                siteName,
+                settings.host() == null ? "127.0.0.1" : settings.host(),
+                settings.listen() == null ? "0.0.0.0" : settings.listen(),
+                settings.advertise() != null && settings.advertise(),
+                settings.ports().over(Ports.USUAL),
+                ServerModel.named(
+                        settings.storeDir() == null ? "./{server}" : settings.storeDir(), storeOwner, siteName),
+                settings.monitoring(),
+                settings.limits(),
+                settings.jetstream() == null || settings.jetstream(),
+                settings.syncInterval(),
                 List.copyOf(tags),
-                s.extra(),
+                settings.extra(),
                 path,
-                doubts.about(path));
+                doubts.affects(path));
     }
 }

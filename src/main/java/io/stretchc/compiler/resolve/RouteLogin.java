@@ -10,33 +10,35 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The login of routes, {@code extra.cluster.authorization}, and of gateways, {@code extra.gateway.authorization}. nats-server
- * asks it of every connection that comes in, and sends what stands in the address of one that goes out (2.9 to 2.15). A
- * configuration cannot put a variable into an address, so the whole list of addresses is a variable.
+ * Authorization of routes ({@code extra.cluster.authorization}) and of gateways ({@code extra.gateway.authorization}).
+ * nats-server requires the credentials from every inbound connection, and takes those for an outbound one from its URL
+ * (2.9 to 2.15). A configuration cannot use a variable inside a URL, so the complete list of URLs is one variable.
  */
 public final class RouteLogin {
     private RouteLogin() {}
 
-    /** The settings of the login; null if routes do not log in. */
+    /** Returns the {@code authorization} block of the routes, or null if there is none. */
     public static Setting.@Nullable Block of(ServerModel server) {
         return of(server, "cluster");
     }
 
     private static Setting.@Nullable Block of(ServerModel server, String block) {
-        return server.extra().block(block).get("authorization") instanceof Setting.Block login ? login : null;
+        return server.extra().block(block).get("authorization") instanceof Setting.Block authorization
+                ? authorization
+                : null;
     }
 
-    /** What the variable holds, with the words USER and PASSWORD in place of the login. */
+    /** Returns the value that the variable must have, with USER and PASSWORD as placeholders. */
     public static String form(List<?> addresses) {
         return addresses.stream().map(r -> "nats://USER:PASSWORD@" + r).collect(Collectors.joining(", ", "[", "]"));
     }
 
-    /** The environment variable with the list of addresses; null if routes do not log in with a password from one. */
+    /** Returns the environment variable with the route URLs, or null unless the route password is a variable. */
     public static @Nullable String variable(ServerModel server) {
         return variable(of(server), "ROUTES");
     }
 
-    /** What must be done on the hosts when the routes change; empty if no variable has them. */
+    /** Describes the manual step on the hosts when the routes change; empty if no variable holds them. */
     public static Optional<String> changed(ClusterModel cluster) {
         return cluster.servers().stream()
                 .flatMap(s -> Stream.ofNullable(variable(s)))
@@ -46,13 +48,16 @@ public final class RouteLogin {
                         first give it the new list, which stands in each compiled configuration, with the login.""", v));
     }
 
-    /** The same for the gateway addresses of another cluster. */
+    /**
+     * Returns the environment variable with the gateway URLs of another cluster, or null unless the gateway password is
+     * a variable.
+     */
     public static @Nullable String variable(ServerModel server, String cluster) {
         return variable(of(server, "gateway"), cluster.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_"));
     }
 
-    private static @Nullable String variable(Setting.@Nullable Block login, String name) {
-        return login != null && login.get("password") instanceof Setting.Variable password
+    private static @Nullable String variable(Setting.@Nullable Block authorization, String name) {
+        return authorization != null && authorization.get("password") instanceof Setting.Variable password
                 ? password.name() + "_" + name
                 : null;
     }

@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server with every default filled in.
+ * A server with all defaults applied.
  *
- * @param site where it runs; null for servers of leaf clusters
- * @param home the site that has it in the topology, also while it counts to a set of servers that are lost together
- * @param advertise whether it announces its host to others instead of its listen address
- * @param tags in the order of the configuration, as written; a server that only votes always has one that keeps streams away
- * @param votes whether it takes part in JetStream, and so in the meta group
+ * @param site the site that it counts to, which a {@link FailureScope} may replace; null in leaf clusters
+ * @param home the site that declares it, even while {@code site} is a failure scope
+ * @param advertise whether it advertises its host instead of its listen address
+ * @param votes whether it runs JetStream, and so is a peer of the meta group
+ * @param tags as written, in order; arbiters and stand-ins always have the tag that excludes streams
  * @param path its position in the topology
- * @param doubtful whether the schema found fault with it, so that its values are not reliable
+ * @param doubtful whether a schema error makes its values unreliable
  */
 public record ServerModel(
         ServerName name,
@@ -48,7 +48,7 @@ public record ServerModel(
                 : List.copyOf(tags);
     }
 
-    /** A server that the topology no longer has: only what its host has to be told is known. */
+    /** Returns a server that was removed from the topology, of which at most the host and store directory are known. */
     public static ServerModel former(ServerName name, Role role, SiteName site, String host, String storeDir) {
         return new ServerModel(
                 name,
@@ -57,50 +57,48 @@ public record ServerModel(
                 site,
                 host,
                 "",
-                false,
+                /* advertise= */ false,
                 Ports.NONE,
                 storeDir,
                 Monitoring.USUAL,
                 Limits.NONE,
-                true,
+                /* votes= */ true,
                 null,
                 List.of(),
                 Setting.Block.EMPTY,
                 Path.ROOT,
-                true);
+                /* doubtful= */ true);
     }
 
-    /** The names of servers. */
     public static List<ServerName> names(Collection<ServerModel> servers) {
         return servers.stream().map(ServerModel::name).toList();
     }
 
-    /** Returns whether the topology has it. */
+    /** Returns false for a placeholder of which only the name is known. */
     public boolean declared() {
         return !host.isEmpty();
     }
 
-    /** Returns whether it is an arbiter or a stand-in that {@link ReserveFactory} made, and that the file does not have. */
+    /**
+     * Returns whether {@link ReserveFactory} created this arbiter or stand-in, instead of the topology declaring it.
+     */
     public boolean derived() {
         return role.votesOnly() && declared() && path.equals(Path.ROOT);
     }
 
-    /** The address at which clients reach it. */
     public HostPort client() {
         return new HostPort(host, ports.client());
     }
 
-    /** The address at which other servers reach it. */
     public HostPort route() {
         return new HostPort(host, ports.cluster());
     }
 
-    /** The same server in another role, or counted to another site. */
-    ServerModel with(Role other, @Nullable SiteName place) {
+    ServerModel withRoleAndSite(Role newRole, @Nullable SiteName newSite) {
         return new ServerModel(
                 name,
-                other,
-                place,
+                newRole,
+                newSite,
                 home,
                 host,
                 listen,
@@ -118,21 +116,23 @@ public record ServerModel(
     }
 
     /**
-     * Returns whether a running server is this stand-in, and not the server whose name both have: only their tags tell. The
-     * tag that keeps streams away decides where no other does: an evacuated server has it, too, and the stand-ins of older
-     * releases of stretchc run without it.
+     * Returns whether a running server is this stand-in and not its original. Both have the same name, so only the tags
+     * tell. The tag that excludes streams decides only if no other tag does: a drained server has it too, and stand-ins
+     * compiled by older versions of stretchc lack it.
      *
-     * @param running the tags of the running server
-     * @param usual the server for which this one stands; null if the topology does not have it
+     * @param runningTags the tags that the running server reports
+     * @param original the server that this one stands in for; null if the topology does not declare it
      */
-    public boolean standsIn(List<String> running, @Nullable ServerModel usual) {
-        return usual == null
-                ? Tag.sameOpen(tags, running)
-                : (Tag.same(tags, running) && !Tag.same(usual.tags, running))
-                        || (Tag.sameOpen(tags, running) && !Tag.sameOpen(usual.tags, running));
+    public boolean standsIn(List<String> runningTags, @Nullable ServerModel original) {
+        if (original == null) {
+            return Tag.sameOpen(tags, runningTags);
+        }
+        boolean differsByAllTags = Tag.same(tags, runningTags) && !Tag.same(original.tags, runningTags);
+        boolean differsByOtherTags = Tag.sameOpen(tags, runningTags) && !Tag.sameOpen(original.tags, runningTags);
+        return differsByAllTags || differsByOtherTags;
     }
 
-    /** A text of the topology with the name and the site of this server for {@code {server}} and {@code {site}}. */
+    /** Replaces {@code {server}} and {@code {site}} with the name and the site of this server. */
     public String named(String text) {
         return named(text, name.text(), site);
     }
@@ -140,7 +140,7 @@ public record ServerModel(
     static String named(String text, String server, @Nullable SiteName site) {
         return text.replace("{server}", server).replace("{site}", site == null ? "" : site.text());
     }
-    /** The path of its configuration below the directory of the cluster. */
+    /** Returns the path of its configuration, below the directory of the cluster. */
     public String file() {
         return role.directory() + "/" + name + ".conf";
     }

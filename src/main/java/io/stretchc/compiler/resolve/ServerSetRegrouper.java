@@ -40,7 +40,7 @@ final class ServerSetRegrouper {
                 newSite,
                 null,
                 null,
-                /* preferred= */ false,
+                /* preferredLeader= */ false,
                 topology.source().defaults(),
                 moved,
                 List.of(),
@@ -57,12 +57,12 @@ final class ServerSetRegrouper {
             // Only the name of an undeclared server is known, not its host or store directory.
             servers.add(ServerModel.former(new ServerName(name), Role.SERVER, newSite, "", ""));
         }
-        return backbone.grouped(List.copyOf(servers), reassign(backbone.reserves(), moved));
+        return backbone.withServers(List.copyOf(servers), reassign(backbone.reserves(), moved));
     }
 
     private List<ServerModel> reassign(List<ServerModel> servers, List<ServerSpec> moved) {
         return servers.stream()
-                .map(server -> belongsToScope(server, moved) ? server.with(server.role(), newSite) : server)
+                .map(server -> belongsToScope(server, moved) ? server.withRoleAndSite(server.role(), newSite) : server)
                 .toList();
     }
 

@@ -10,9 +10,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The room in the file stores of servers. A stream with {@code max_bytes} reserves them in full on each server with a
- * replica, and a server without that much room gets none (seen on 2.10.27: 500/10047). The meta leader prefers the
- * servers with the most room; so does this. A server without {@code max_file_store} has room for anything here.
+ * Tracks the capacity that streams reserve in the file stores of servers. A stream with {@code max_bytes} reserves them
+ * in full on each server with a replica, and a server with less free capacity gets no replica (seen on 2.10.27:
+ * 500/10047). Like the meta leader, this class prefers the servers with the most free capacity. A server without {@code
+ * max_file_store} counts as unlimited.
  */
 public final class StoreRoom {
     private final SortedMap<ServerName, Long> limits = new TreeMap<>();
@@ -27,7 +28,7 @@ public final class StoreRoom {
         }
     }
 
-    /** Takes the limit that a running server reports instead of the declared one. */
+    /** Replaces the declared limit with the one that a running server reports. */
     public void limit(ServerName server, long bytes) {
         limits.put(server, bytes);
     }
@@ -37,42 +38,43 @@ public final class StoreRoom {
 
     /** Reserves bytes on a server that has a replica. */
     public void hold(ServerName server, long bytes) {
-        reserved.merge(server, bytes, StoreRoom::sum);
+        reserved.merge(server, bytes, StoreRoom::saturatedSum);
     }
 
     /**
-     * Reserves bytes for each replica of a stream.
+     * Chooses a server for each replica of a stream, and reserves the bytes on it.
      *
-     * @param has the servers that have a replica already, whose bytes are reserved
-     * @return the servers that would need more than their limit
+     * @param currentReplicas the servers that already hold a replica and its reservation; they are chosen first
+     * @return the chosen servers that now exceed their limit
      */
     public List<Shortage> take(
-            Collection<ServerName> candidates, int replicas, long bytes, Collection<ServerName> has) {
+            Collection<ServerName> candidates, int replicas, long bytes, Collection<ServerName> currentReplicas) {
         if (limits.isEmpty()) {
             return List.of();
         }
-        Stream<ServerName> places = candidates.stream();
+        Stream<ServerName> targets = candidates.stream();
         if (candidates.size() > replicas) {
-            places = places.sorted(Comparator.comparing((ServerName s) -> !has.contains(s))
-                            .thenComparing(Comparator.comparing(this::left).reversed())
+            targets = targets.sorted(Comparator.comparing((ServerName s) -> !currentReplicas.contains(s))
+                            .thenComparing(Comparator.comparing(this::freeBytes).reversed())
                             .thenComparing(s -> s))
                     .limit(replicas);
         }
-        List<ServerName> chosen = places.filter(s -> !has.contains(s)).toList();
+        List<ServerName> chosen =
+                targets.filter(s -> !currentReplicas.contains(s)).toList();
         chosen.forEach(s -> hold(s, bytes));
         return chosen.stream()
-                .filter(s -> left(s) < 0)
+                .filter(s -> freeBytes(s) < 0)
                 .map(s -> new Shortage(s, reserved.getOrDefault(s, 0L), limits.getOrDefault(s, 0L)))
                 .sorted(Comparator.comparing(Shortage::server))
                 .toList();
     }
 
-    private long left(ServerName server) {
+    private long freeBytes(ServerName server) {
         Long limit = limits.get(server);
         return limit == null ? Long.MAX_VALUE : limit - reserved.getOrDefault(server, 0L);
     }
 
-    private static long sum(long a, long b) {
+    private static long saturatedSum(long a, long b) {
         return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
     }
 }

@@ -22,7 +22,7 @@ final class Findings {
     static List<Diagnostic> of(String yaml, Code code) {
         SourceDocument document =
                 Objects.requireNonNull(YamlReader.read("topology.yaml", yaml).value(), "not YAML");
-        RuleSet.Verdict verdict =
+        RuleSet.Result verdict =
                 RuleSet.check(document, Resolver.resolve(TopologyReader.read(document.root(), null), List.of()));
         return java.util.stream.Stream.concat(verdict.diagnostics().stream(), verdict.accepted().stream())
                 .filter(d -> d.code() == code)

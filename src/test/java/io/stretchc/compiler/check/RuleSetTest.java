@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RuleSetTest {
     @Test
     void acceptedFindingsAreKeptApart() {
-        RuleSet.Verdict verdict = check(Topologies.STRETCH);
+        RuleSet.Result verdict = check(Topologies.STRETCH);
 
         assertThat(verdict.diagnostics()).isEmpty();
         assertThat(verdict.accepted()).extracting(Diagnostic::code).contains(Code.NW201, Code.QM101);
@@ -20,7 +20,7 @@ class RuleSetTest {
 
     @Test
     void anErrorCannotBeAccepted() {
-        RuleSet.Verdict verdict =
+        RuleSet.Result verdict =
                 check(Topologies.STRETCH.replace("name: us_2,", "name: us_1,").replace("code: QM101", "code: TP101"));
 
         assertThat(verdict.diagnostics()).extracting(Diagnostic::code).contains(Code.TP101, Code.TP111);
@@ -81,7 +81,7 @@ class RuleSetTest {
                 .contains(Code.NW104);
     }
 
-    private static RuleSet.Verdict check(String yaml) {
+    private static RuleSet.Result check(String yaml) {
         return RuleSet.check(Topologies.document(yaml), Topologies.resolve(yaml));
     }
 }

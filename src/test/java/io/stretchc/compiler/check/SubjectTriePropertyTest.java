@@ -14,7 +14,7 @@ class SubjectTriePropertyTest {
     private static final List<String[]> MESSAGES = split(words(List.of("a", "b", "c"), 4));
 
     private static final List<String> SUBJECTS = words(List.of("a", "b", "*", ">"), 3).stream()
-            .filter(SubjectRules::legal)
+            .filter(SubjectRules::isValidSubject)
             .toList();
 
     @Test
@@ -23,7 +23,7 @@ class SubjectTriePropertyTest {
             var trie = new SubjectTrie<String>();
             trie.add(taken, taken);
             for (String asked : SUBJECTS) {
-                assertThat(trie.overlapping(asked) != null)
+                assertThat(trie.findOverlap(asked) != null)
                         .as("%s and %s", taken, asked)
                         .isEqualTo(overlap(taken, asked));
             }
@@ -38,13 +38,13 @@ class SubjectTriePropertyTest {
             var all = new ArrayList<String>();
             for (int i = 0; i < 5; i++) {
                 String subject = SUBJECTS.get(random.nextInt(SUBJECTS.size()));
-                if (trie.overlapping(subject) == null) {
+                if (trie.findOverlap(subject) == null) {
                     trie.add(subject, subject);
                     all.add(subject);
                 }
             }
             String asked = SUBJECTS.get(random.nextInt(SUBJECTS.size()));
-            String found = trie.overlapping(asked);
+            String found = trie.findOverlap(asked);
 
             assertThat(found != null)
                     .as("seed %d: %s among %s", seed, asked, all)

@@ -121,17 +121,17 @@ class ConfTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"a\"b", "a\nb", "a\u0000b", "\u0085"})
     void aNameThatNoQuotesCanHoldIsABug(String name) {
-        assertThatThrownBy(() -> ConfText.key(name)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> ConfText.quotedName(name)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"APP", "my account", "$SYS", "a\\b", "a'b", "include", "{x}", "中"})
     void anyOtherNameStandsInQuotesAsItIs(String name) {
-        assertThat(ConfText.key(name)).isEqualTo('"' + name + '"');
+        assertThat(ConfText.quotedName(name)).isEqualTo('"' + name + '"');
     }
 
     private static void readsBack(String text) {
         String quoted = ConfText.quoted(text);
-        assertThat(ConfReader.quoted(quoted)).as("%s", quoted).isEqualTo(text);
+        assertThat(ReferenceStringLexer.quoted(quoted)).as("%s", quoted).isEqualTo(text);
     }
 }

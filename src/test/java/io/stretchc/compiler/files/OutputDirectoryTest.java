@@ -124,7 +124,7 @@ class OutputDirectoryTest {
     void aPartOfTheFilesLeavesTheOthersAndTheirManifestEntries() throws Exception {
         compile("a", "1\n", "b", "1\n");
         var directory = new OutputDirectory(root, "t.yaml");
-        directory.apply(directory.changes(files("c", "1\n"), false));
+        directory.apply(directory.findPartialChanges(files("c", "1\n")));
 
         assertThat(tree()).containsOnlyKeys("a", "b", "c", "manifest.json");
         assertThat(tree().get("manifest.json")).contains("\"a\"", "\"b\"").doesNotContain("\"c\"");
@@ -195,7 +195,7 @@ class OutputDirectoryTest {
     void theDirectoryOfAnotherTopologyIsLeftAlone() throws Exception {
         compile("a", "1\n");
 
-        assertThatThrownBy(() -> new OutputDirectory(root, "other.yaml").changes(files("b", "1\n"), true))
+        assertThatThrownBy(() -> new OutputDirectory(root, "other.yaml").findChanges(files("b", "1\n")))
                 .isInstanceOfSatisfying(OutputException.class, e -> {
                     assertThat(e.code()).isEqualTo(Code.FS102);
                     assertThat(e.fix()).contains("--out");
@@ -358,7 +358,7 @@ class OutputDirectoryTest {
     }
 
     private List<Change> changes(String... files) throws OutputException {
-        return new OutputDirectory(root, "t.yaml").changes(files(files), true);
+        return new OutputDirectory(root, "t.yaml").findChanges(files(files));
     }
 
     private static SortedMap<String, String> files(String... files) {

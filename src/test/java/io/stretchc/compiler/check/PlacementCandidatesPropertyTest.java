@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Compares the candidates of a placement with nats-server's selectPeerGroup, on every subset of every small cluster.
  */
-class CandidatesPropertyTest {
+class PlacementCandidatesPropertyTest {
     private static final List<List<String>> SERVER_TAGS = List.of(
             List.of(),
             List.of("a"),
@@ -51,9 +51,9 @@ class CandidatesPropertyTest {
                     List<ServerModel> servers = List.of(server("s1", one), server("s2", two), server("s3", three));
                     for (List<String> wanted : WANTED) {
                         var placement = new Placement(new PlacementName("p"), wanted, null, List.of());
-                        var candidates = Candidates.of(cluster(servers), placement);
+                        var candidates = PlacementCandidates.of(cluster(servers), placement);
 
-                        assertThat(candidates.distinctUnique())
+                        assertThat(candidates.maxReplicas())
                                 .as("%s %s %s, wanted %s", one, two, three, wanted)
                                 .isEqualTo(most(servers, wanted));
                     }
@@ -76,7 +76,7 @@ class CandidatesPropertyTest {
             for (int i = 0; i < servers.size(); i++) {
                 if ((subset & (1 << i)) != 0) {
                     List<String> tags = servers.get(i).tags().stream()
-                            .map(CandidatesPropertyTest::lower)
+                            .map(PlacementCandidatesPropertyTest::lower)
                             .toList();
                     size++;
                     legal &= matches(tags, wanted)

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class StreamHomeTest {
+class OriginalPlacementTest {
     private static final String STREAM =
             "{\"metadata\":{\"_nats.level\":\"0\",\"team\":\"a=b\"},\"name\":\"s\",\"placement\":{\"tags\":[\"ha:1\"]}}";
 

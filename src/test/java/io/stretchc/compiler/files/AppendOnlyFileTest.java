@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class AppendOnlyTest {
+class AppendOnlyFileTest {
     @TempDir
     private Path home = Path.of("");
 
@@ -18,7 +18,7 @@ class AppendOnlyTest {
         Path file = home.resolve("journal");
 
         try (AppendOnly first = AppendOnly.open(file).orElseThrow()) {
-            first.append("a line\n", true);
+            first.appendAndSync("a line\n");
 
             assertThat(AppendOnly.open(file)).isEmpty();
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
  * same from 2.9 to 2.15): as bytes, since {@code \x} gives one byte; NUL ends the input, and raw line ends are part of
  * the text.
  */
-final class ConfReader {
-    private ConfReader() {}
+final class ReferenceStringLexer {
+    private ReferenceStringLexer() {}
 
     /** Reads a whole value; fails where the server would, or if something follows the closing quote. */
     static String quoted(String value) {

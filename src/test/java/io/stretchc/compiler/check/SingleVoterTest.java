@@ -6,7 +6,7 @@ import io.stretchc.language.diag.Code;
 import org.junit.jupiter.api.Test;
 
 /** A clustered server expects a meta group of at least two, and alone never elects a leader (2.9 to 2.15). */
-class LoneVoterTest {
+class SingleVoterTest {
     @Test
     void oneVoterAmongOthersIsNotMerelyFragile() {
         assertThat(Findings.messages(topology("{ name: a_1 }, { name: a_2, jetstream: false }", ""), Code.QM105))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ReserveFactoryTest {
+class StandbyFactoryTest {
     @Test
     void declaredArbitersComeFirst() {
         assertThat(names(factory(Topologies.STRETCH, "emea").arbiters(1))).containsExactly("emea_4");

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settings that clusters commonly have are no errors: neither secrets nor generated already. */
-class UsualSettingsTest {
+class CommonSettingsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {

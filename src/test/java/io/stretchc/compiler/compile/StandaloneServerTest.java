@@ -6,7 +6,7 @@ import io.stretchc.Topologies;
 import org.junit.jupiter.api.Test;
 
 /** A clustered server that is alone never elects a meta leader, so it is compiled without a cluster (2.9 to 2.15). */
-class LoneServerTest {
+class StandaloneServerTest {
     private static final String LEAF = "C/leafs/EDGE/servers/edge_1.conf";
 
     @Test

@@ -1,0 +1,91 @@
+package io.stretchc.compiler.check;
+
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.Placement;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.Tag;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The servers on which a placement can put replicas. A server with a schema error counts as a match, so that the error
+ * is reported once and not again for each stream.
+ *
+ * @param matching the voters that have all tags of the placement
+ * @param uniquePrefix the prefix of the cluster's {@code unique_tag}
+ * @param uniqueTagEnforced false if a placement tag starts with the prefix, which disables the unique tag (all
+ *     versions)
+ * @param maxReplicas the most replicas of one stream that the matching servers can hold
+ * @param maxReplicasBySite the most replicas of one stream that the matching servers of each site can hold
+ */
+record PlacementCandidates(
+        List<ServerModel> matching,
+        String uniquePrefix,
+        boolean uniqueTagEnforced,
+        int maxReplicas,
+        Map<SiteName, Integer> maxReplicasBySite) {
+    static PlacementCandidates of(ClusterModel cluster, @Nullable Placement placement) {
+        List<String> tags = placement == null ? List.of() : placement.tags();
+        String prefix = cluster.uniqueTag().prefix();
+        boolean unique = tags.stream().noneMatch(t -> Tag.disablesUnique(t, prefix));
+        List<ServerModel> matching = cluster.voters().stream()
+                .filter(s -> s.doubtful() || Tag.matches(s.tags(), tags))
+                .toList();
+        ToIntFunction<List<ServerModel>> maxReplicas =
+                servers -> unique ? countDistinctUniqueValues(servers, prefix) : servers.size();
+        var bySite = new LinkedHashMap<SiteName, Integer>();
+        matching.stream()
+                .filter(s -> s.site() != null)
+                .collect(Collectors.groupingBy(ServerModel::site, LinkedHashMap::new, Collectors.toList()))
+                .forEach((site, servers) -> bySite.put(site, maxReplicas.applyAsInt(servers)));
+        return new PlacementCandidates(matching, prefix, unique, maxReplicas.applyAsInt(matching), bySite);
+    }
+
+    /** Returns the unique tags of a server. Without a prefix, every server is distinct by its name. */
+    static List<String> uniqueValues(ServerModel server, String prefix) {
+        return prefix.isEmpty()
+                ? List.of(server.name().text())
+                : server.tags().stream()
+                        .map(Tag::fold)
+                        .filter(t -> Tag.isUnique(t, prefix))
+                        .distinct()
+                        .toList();
+    }
+
+    List<String> serverNames() {
+        return matching.stream().map(s -> s.name().text()).toList();
+    }
+
+    List<SiteName> sites() {
+        return List.copyOf(maxReplicasBySite.keySet());
+    }
+
+    boolean hasDoubtfulServer() {
+        return matching.stream().anyMatch(ServerModel::doubtful);
+    }
+
+    int maxReplicasIn(SiteName site) {
+        return maxReplicasBySite.getOrDefault(site, 0);
+    }
+
+    /** Counts the distinct unique tags, which is the most replicas of one stream that these servers can hold. */
+    static int countDistinctUniqueValues(Collection<ServerModel> servers, String prefix) {
+        var values = new HashSet<String>();
+        int doubtful = 0;
+        for (ServerModel server : servers) {
+            if (server.doubtful()) {
+                doubtful++;
+            } else {
+                uniqueValues(server, prefix).stream().findFirst().ifPresent(values::add);
+            }
+        }
+        return values.size() + doubtful;
+    }
+}

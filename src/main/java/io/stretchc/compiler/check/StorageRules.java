@@ -1,0 +1,206 @@
+package io.stretchc.compiler.check;
+
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.compiler.resolve.StoreRoom;
+import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.diag.Path;
+import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.language.syntax.Diagnostics.Link;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.Bytes;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.language.topology.Topology;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that the storage that streams and accounts reserve fits the limits of the accounts and of the servers, also
+ * after the loss of a site.
+ */
+final class StorageRules implements Rule {
+    @Override
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        checkStreamsFitAccounts(topology.source(), diagnostics);
+        if (topology.membersUnclear(topology.backbone())) {
+            return;
+        }
+        checkAccountLimitsFitServers(topology, diagnostics);
+        checkUnboundedStreams(topology, diagnostics);
+        if (checkStreamsFit(topology, null, diagnostics)) {
+            topology.source().sites().forEach(site -> checkStreamsFit(topology, site.name(), diagnostics));
+        }
+    }
+
+    /**
+     * An unbounded stream can fill the servers that it shares with others. Work queues and interest streams drain
+     * themselves.
+     */
+    private static void checkUnboundedStreams(ResolvedTopology topology, Diagnostics diagnostics) {
+        boolean storesAreLimited = topology.backbone().voters().stream()
+                .anyMatch(s -> Bytes.limit(s.limits().maxFileStore()) > 0);
+        if (!storesAreLimited) {
+            return;
+        }
+        Path.ROOT.child("streams").each(topology.source().streams(), (stream, path) -> {
+            StreamSpec.Config config = stream.config();
+            boolean bounded = Stream.of(
+                            config.mirror(),
+                            config.maxMsgs(),
+                            config.maxBytes(),
+                            config.maxAge(),
+                            config.maxMsgsPerSubject())
+                    .anyMatch(Objects::nonNull);
+            if (config.storage().equals("file") && config.retention().equals("limits") && !bounded) {
+                diagnostics.add(Code.ST108, path.child("name"), """
+                        The stream `%s` has no limit, and can fill `max_file_store` of its servers. Full servers store
+                        nothing for any stream.
+
+                        Set `max_bytes`, `max_age` or `max_msgs`.""", stream.name());
+            }
+        });
+    }
+
+    /**
+     * A standalone server rejects an account once the limits of all accounts exceed its storage (2.12.15). A cluster
+     * accepts the account, whose limit can then never be reached.
+     */
+    private static void checkAccountLimitsFitServers(ResolvedTopology topology, Diagnostics diagnostics) {
+        List<Long> storeLimits = topology.backbone().voters().stream()
+                .map(s -> Bytes.limit(s.limits().maxFileStore()))
+                .toList();
+        boolean hasUnlimitedStore = storeLimits.contains(0L);
+        if (hasUnlimitedStore) {
+            return;
+        }
+        long totalCapacity = storeLimits.stream().mapToLong(Long::longValue).sum();
+        long promised = 0;
+        List<AccountSpec> accounts = topology.source().access().accounts();
+        for (int i = 0; i < accounts.size(); i++) {
+            long accountLimit = Bytes.limit(accounts.get(i).jetstream().maxFile());
+            promised = topology.backbone().lone() ? promised + accountLimit : accountLimit;
+            if (promised > totalCapacity) {
+                Path path = Path.ROOT.child("accounts").at(i).child("jetstream").child("max_file");
+                diagnostics.add(Code.ST107, path, """
+                        With the account `%s`, %s bytes of file storage are promised, but `max_file_store` allows %s on
+                        all servers together.
+
+                        Lower `max_file` of the account, or raise `max_file_store` of the servers.
+                        """, accounts.get(i).name(), promised, totalCapacity);
+                return;
+            }
+        }
+    }
+
+    /**
+     * Reports the first stream that does not fit on the servers, and returns whether all fit.
+     *
+     * @param lost the site to leave out; null to use all servers
+     */
+    private static boolean checkStreamsFit(
+            ResolvedTopology topology, @Nullable SiteName lost, Diagnostics diagnostics) {
+        List<ServerModel> survivors = topology.backbone().voters().stream()
+                .filter(s -> lost == null || !lost.equals(s.site()))
+                .toList();
+        var capacity = new StoreRoom(survivors);
+        List<StreamSpec> streams = topology.source().streams();
+        for (int i = 0; i < streams.size(); i++) {
+            StreamSpec stream = streams.get(i);
+            long maxBytes = Bytes.limit(stream.config().maxBytes());
+            if (maxBytes == 0 || !stream.config().storage().equals("file")) {
+                continue;
+            }
+            List<StoreRoom.Shortage> shortages = findCandidates(topology.source(), stream, survivors)
+                    .map(w -> capacity.take(w, stream.replicas(), maxBytes, List.of()))
+                    .orElse(List.of());
+            if (!shortages.isEmpty()) {
+                StoreRoom.Shortage shortage = shortages.get(0);
+                List<ServerName> full =
+                        shortages.stream().map(StoreRoom.Shortage::server).toList();
+                Path path = Path.ROOT.child("streams").at(i).child("max_bytes");
+                String opening = lost == null ? "The" : "When the site " + Messages.of(lost) + " is lost, the";
+                Code code = lost == null ? Code.ST107 : Code.ST105;
+                long needed = shortage.needed();
+                diagnostics.add(code, path, """
+                        %s stream `%s` finds no room: its replicas and those before it reserve %s bytes on %s, with a
+                        `max_file_store` of %s.
+
+                        Raise `max_file_store` of these servers to at least %s, or lower `max_bytes` of the streams.
+                        """, opening, stream.name(), needed, full, shortage.limit(), needed);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the first group with enough servers for all replicas: the placement, a fallback, or a surviving site. */
+    private static Optional<List<ServerName>> findCandidates(
+            Topology source, StreamSpec stream, List<ServerModel> survivors) {
+        var options = new ArrayList<List<ServerName>>();
+        options.add(namesMatching(survivors, s -> Tag.matches(s.tags(), source.tags(stream))));
+        source.fallbacks(stream.placement())
+                .forEach(f -> options.add(namesMatching(survivors, s -> Tag.matches(s.tags(), f.tags()))));
+        source.sites()
+                .forEach(site ->
+                        options.add(namesMatching(survivors, s -> site.name().equals(s.site()))));
+        return options.stream().filter(o -> o.size() >= stream.replicas()).findFirst();
+    }
+
+    private static List<ServerName> namesMatching(List<ServerModel> servers, Predicate<ServerModel> wanted) {
+        return servers.stream().filter(wanted).map(ServerModel::name).toList();
+    }
+
+    /**
+     * Checks what an account's streams reserve against its limit. A stream with {@code max_bytes} reserves them in full,
+     * once per replica, when it is created; a stream that no longer fits is refused with 500/10047 (2.9.10, 2.12.15,
+     * 2.15.1); 2.10.27 can let one more in.
+     */
+    private static void checkStreamsFitAccounts(Topology source, Diagnostics diagnostics) {
+        Path.ROOT.child("accounts").each(source.access().accounts(), (account, path) -> {
+            checkAccountLimit(source, account, "file", path.child("jetstream").child("max_file"), diagnostics);
+            checkAccountLimit(source, account, "memory", path.child("jetstream").child("max_memory"), diagnostics);
+        });
+    }
+
+    private static void checkAccountLimit(
+            Topology source, AccountSpec account, String storage, Path path, Diagnostics diagnostics) {
+        AccountSpec.JetStreamLimits limits = account.jetstream();
+        Bytes limit = storage.equals("file") ? limits.maxFile() : limits.maxMemory();
+        if (limit == null || limit.count() < 0) {
+            return;
+        }
+        BigInteger reserved = BigInteger.ZERO;
+        List<StreamSpec> streams = source.streams();
+        for (int i = 0; i < streams.size(); i++) {
+            StreamSpec stream = streams.get(i);
+            if (!stream.account().equals(account.name())
+                    || !stream.config().storage().equals(storage)) {
+                continue;
+            }
+            long maxBytes = Bytes.limit(stream.config().maxBytes());
+            reserved = reserved.add(BigInteger.valueOf(maxBytes).multiply(BigInteger.valueOf(stream.replicas())));
+            if (maxBytes > 0 && reserved.compareTo(BigInteger.valueOf(limit.count())) > 0) {
+                Path streamPath = Path.ROOT.child("streams").at(i).child("max_bytes");
+                var link = new Link(streamPath, "this stream exceeds the limit");
+                diagnostics.add(
+                        Code.ST104, path, link, """
+                        Account `%s` is limited to %s bytes of %s storage, but with stream `%s` its streams reserve %s
+                        bytes: `max_bytes` counts once per replica.
+
+                        Raise the limit to the reserved size, or lower `max_bytes` of the streams.
+                        """, account.name(), limit.count(), storage, stream.name(), reserved);
+                return;
+            }
+        }
+    }
+}
