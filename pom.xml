@@ -32,6 +32,9 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- The processor in the names of packages; the profile arm64 overrides both. -->
+    <linux.architecture>x86_64</linux.architecture>
+    <debian.architecture>amd64</debian.architecture>
     <picocli.version>4.7.7</picocli.version>
     <!-- 2.43 and later need Java 21. -->
     <error-prone.version>2.42.0</error-prone.version>
@@ -285,8 +288,6 @@
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xlint:all,-processing,-classfile,-serial</arg>
             <arg>-Werror</arg>
-            <!-- Concatenation by invokedynamic costs each call site a bootstrap, which a short process never earns back. -->
-            <arg>-XDstringConcat=inline</arg>
             <arg>${compiler.checks}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
@@ -585,7 +586,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Makes what users install, in target/dist: mvn -B -Pdist package -->
+      <!-- Builds the packages, in target/dist: mvn -B -Pdist verify -->
       <id>dist</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -615,25 +616,139 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <version>3.6.4</version>
+            <configuration>
+              <arguments>
+                <argument>${project.version}</argument>
+                <argument>${project.build.outputTimestamp}</argument>
+              </arguments>
+            </configuration>
             <executions>
               <execution>
-                <id>dist</id>
+                <id>stage</id>
                 <phase>package</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${project.basedir}/src/dist/package.sh</executable>
-                  <arguments>
-                    <argument>${project.version}</argument>
-                    <argument>${project.build.outputTimestamp}</argument>
-                  </arguments>
+                  <executable>${project.basedir}/src/dist/stage.sh</executable>
+                </configuration>
+              </execution>
+              <execution>
+                <id>finish</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/dist/finish.sh</executable>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <version>3.7.1</version>
+            <configuration>
+              <outputDirectory>${project.build.directory}/dist</outputDirectory>
+              <tarLongFileMode>posix</tarLongFileMode>
+              <attach>false</attach>
+            </configuration>
+            <executions>
+              <execution>
+                <id>portable</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/dist/portable.xml</descriptor>
+                  </descriptors>
+                  <appendAssemblyId>false</appendAssemblyId>
+                </configuration>
+              </execution>
+              <execution>
+                <id>linux</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/dist/linux.xml</descriptor>
+                  </descriptors>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <version>1.15</version>
+            <executions>
+              <execution>
+                <id>debian</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jdeb</goal>
+                </goals>
+                <configuration>
+                  <deb>${project.build.directory}/dist/stretchc-${project.version}-${linux.architecture}.deb</deb>
+                  <controlDir>${project.basedir}/src/dist/debian</controlDir>
+                  <attach>false</attach>
+                  <dataSet>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.build.directory}/stage/stretchc</src>
+                      <excludes>stretchc,bin/**,runtime/bin/*,runtime/lib/jspawnhelper</excludes>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/lib/stretchc</prefix>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.build.directory}/stage/stretchc</src>
+                      <includes>stretchc,runtime/bin/*,runtime/lib/jspawnhelper</includes>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/lib/stretchc</prefix>
+                        <filemode>755</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.build.directory}/stage/share</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share</prefix>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>link</type>
+                      <linkName>/usr/bin/stretchc</linkName>
+                      <linkTarget>../lib/stretchc/stretchc</linkTarget>
+                    </data>
+                  </dataSet>
                 </configuration>
               </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <linux.architecture>aarch64</linux.architecture>
+        <debian.architecture>arm64</debian.architecture>
+      </properties>
     </profile>
     <profile>
       <!-- Which libraries and plugins have newer releases: mvn -Pnewer validate -->

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs what package.sh made in clean roots without Java, and uses it there. Needs root.
+# Installs the packages of target/dist in clean roots without Java, and uses it there. Needs root.
 # After `stretchc lab fetch VERSION`, with the version of topologies/stretch.yaml, it also runs a drill.
 set -eu
 cd "$(dirname "$0")/../.."

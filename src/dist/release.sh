@@ -16,7 +16,7 @@ version=${tag#v}
 grep -qF "## [$version]" src/docs/CHANGELOG.md ||
   refuse "src/docs/CHANGELOG.md has no section \"## [$version]\"; rename \"Unreleased\" to it, and tag that commit."
 
-mvn -B -Pdist clean package "-Drevision=$version" \
+mvn -B -Pdist clean verify "-Drevision=$version" \
   "-Dproject.build.outputTimestamp=$(TZ=UTC git log -1 --date=format-local:%Y-%m-%dT%H:%M:%SZ --format=%cd)"
 
 awk -v heading="## [$version]" '/^## / { ours = index($0, heading) == 1; next } ours' src/docs/CHANGELOG.md >target/release-notes.md

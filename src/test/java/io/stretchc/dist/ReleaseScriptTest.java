@@ -34,7 +34,7 @@ class ReleaseScriptTest {
         run("git tag v1.2.3");
 
         assertThat(run("src/dist/release.sh"))
-                .isEqualTo("mvn -B -Pdist clean package -Drevision=1.2.3"
+                .isEqualTo("mvn -B -Pdist clean verify -Drevision=1.2.3"
                         + " -Dproject.build.outputTimestamp=2026-02-03T04:05:06Z\n0\n");
     }
 
