@@ -38,8 +38,8 @@ class EmbeddingTest {
     private static final SiteName US = new SiteName("us");
 
     @Test
-    void aProgramChecksCompilesPlansShowsAndAppliesWithValuesAndInterfaces() throws Exception {
-        // The topology, checked and compiled
+    void embeddingProgramCanValidateCompilePlanRenderAndApply() throws Exception {
+        // Validate and compile the topology.
         CheckedTopology checked =
                 CheckedTopology.of(Topologies::schema, "topology.yaml", Topologies.STRETCH + "# a comment\n", null);
         assertThat(checked.diagnostics()).isEmpty();
@@ -48,7 +48,7 @@ class EmbeddingTest {
                 .extracting(ConfigFile::path)
                 .contains("STRETCH/servers/emea_1.conf");
 
-        // The cluster as somebody observed it, planned for and proved
+        // Plan from a snapshot, and verify the plan in the simulator.
         ClusterSnapshot seen = stored(LostSite.of("2.10.27").look());
         PlanResult result = Planner.plan(
                 new PlanInput(
@@ -61,11 +61,11 @@ class EmbeddingTest {
         Plan plan = ((PlanResult.Planned) result).plan();
         assertThat(Simulator.prove(World.of(seen, topology), plan).holds()).isTrue();
 
-        // The plan, shown
+        // Render the plan.
         String id = new PlanCodec().id(plan);
         assertThat(TextPlan.render(new PlanView(plan, id, "plan.yaml"))).contains(id, "Remove us_1");
 
-        // The plan, applied through interfaces that the program implements
+        // Apply the plan through interfaces that the program implements.
         var cluster = new SimulatedCluster(World.of(seen, topology));
         var setup = new Engine.Setup(
                 plan,

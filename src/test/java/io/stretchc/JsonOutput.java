@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Holds the JSON that a command prints against its schema, wherever a test runs one. */
+/** Validates the JSON output of a command against its schema, in every test that runs one. */
 public final class JsonOutput {
     private static final Map<String, Schema> SCHEMAS = new ConcurrentHashMap<>();
 
@@ -37,7 +37,7 @@ public final class JsonOutput {
                 .isEmpty();
     }
 
-    /** What a text breaks of the schema with this name. */
+    /** Returns the violations of the named schema. */
     public static List<Error> errors(String schema, String json) {
         return SCHEMAS.computeIfAbsent(schema, JsonOutput::schema).validate(json, InputFormat.JSON);
     }

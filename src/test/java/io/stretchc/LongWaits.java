@@ -5,7 +5,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Lets each test wait long for its conditions: on a busy machine an election can take a minute. Only a hang reaches the limit. */
+/** Gives every Awaitility condition a long timeout, because an election can take a minute on a busy machine. */
 public final class LongWaits implements BeforeAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) {

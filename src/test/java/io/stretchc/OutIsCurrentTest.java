@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is committed in {@code out/} is what the topologies compile into, so that a review sees every effect. */
+/** The files in {@code out/} must be current, so that a code review shows every effect on compiled configurations. */
 class OutIsCurrentTest {
     @Test
-    void theCommittedOutputIsWhatTheTopologiesCompileInto() {
+    void committedOutputMatchesTheCompiledTopologies() {
         var out = new StringWriter();
         var messages = new StringWriter();
 
@@ -36,7 +36,7 @@ class OutIsCurrentTest {
     }
 
     @Test
-    void everyTopologyHasItsDirectoryAndNoOtherIsThere() throws Exception {
+    void outHasExactlyOneDirectoryPerTopology() throws Exception {
         try (Stream<Path> topologies = Files.list(Path.of("topologies"));
                 Stream<Path> directories = Files.list(Path.of("out"))) {
             assertThat(topologies.map(f -> f.getFileName().toString()))

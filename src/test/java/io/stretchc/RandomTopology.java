@@ -4,24 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/**
- * A valid topology that a seed decides. Every password is the variable {@link #PASSWORD}.
- *
- * @param sites the names of its sites
- * @param servers the names of its servers
- */
+/** A valid topology generated from a seed. Every password is the environment variable {@link #PASSWORD}. */
 public record RandomTopology(String text, String version, List<String> sites, List<String> servers) {
     public static final String PASSWORD = "NATS_PASSWORD";
 
     private static final String LEAF_NKEY = "UB2WJWRFNOWPA2UG5ENFWJGMUSNVY3X63FMTNMFZWOTCZS2UALBIBBS4";
 
-    /** One on many hosts, with any feature and version, for commands that need no servers. */
+    /** Generates a topology with remote hosts and any feature or version, for commands that need no servers. */
     public static RandomTopology anywhere(long seed) {
         var writer = new Writer(seed, Hosts.MANY, 4000);
         return writer.write(writer.pick("2.9.25", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.11", "2.15.4"));
     }
 
-    /** One that runs on loopback without certificates or leaf clusters, on at most 40 ports from the first. */
+    /** Generates a topology that runs on 40 loopback ports, without certificates or leaf clusters. */
     public static RandomTopology onLoopback(long seed, String version, int firstPort) {
         return new Writer(seed, Hosts.LOOPBACK, firstPort).write(version);
     }

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Topologies for tests, and the way from their text to the result of each stage. */
+/** Sample topologies, and shortcuts from their text to the result of each compiler stage. */
 public final class Topologies {
     /** Six servers over two sites, an arbiter in each, replacements for one, streams over both sites. */
     public static final String STRETCH = """
@@ -73,29 +73,27 @@ public final class Topologies {
               - { code: PL116, reason: Two sites of three. }
             """;
 
-    /** Made once: reading the schema takes longer than most checks. */
+    /** Shared, because loading the schema takes longer than most checks. */
     private static final TopologySchema SCHEMA = TopologySchema.of(resource("schema/topology.schema.json"));
 
     private static final Templates TEMPLATES = new Templates(name -> resource("compiler/compile/" + name + ".j2"));
 
     private Topologies() {}
 
-    /** The source tree of a text that is YAML. */
     public static SourceDocument document(String yaml) {
         return Objects.requireNonNull(YamlReader.read("topology.yaml", yaml).value(), "not YAML");
     }
 
-    /** The topology in a text. */
     public static Topology read(String yaml) {
         return TopologyReader.read(document(yaml).root(), null);
     }
 
-    /** The topology in a text with its defaults filled in. */
+    /** Reads a topology and fills in its defaults. */
     public static ResolvedTopology resolve(String yaml) {
         return Objects.requireNonNull(checked(yaml).topology(), "not YAML");
     }
 
-    /** The file {@code topology.yaml} with this text, as a plan names it. */
+    /** Returns the source that a plan records for a file {@code topology.yaml} with this text. */
     public static Plan.Source source(String yaml) {
         return new Plan.Source("topology.yaml", checked(yaml).hash());
     }
@@ -104,7 +102,7 @@ public final class Topologies {
         return CheckedTopology.of(Topologies::schema, "topology.yaml", yaml, null);
     }
 
-    /** All findings about a text that is YAML, those that it accepts too. */
+    /** Returns all diagnostics, including those that the topology suppresses. */
     public static List<Diagnostic> check(String yaml) {
         CheckedTopology checked = checked(yaml);
         var all = new ArrayList<>(checked.diagnostics());
@@ -112,17 +110,15 @@ public final class Topologies {
         return all.stream().sorted().toList();
     }
 
-    /** Codes of all findings about a text that is YAML. */
     public static List<Code> codes(String yaml) {
         return check(yaml).stream().map(Diagnostic::code).toList();
     }
 
-    /** Findings of one kind. */
     public static List<Diagnostic> check(String yaml, Code code) {
         return check(yaml).stream().filter(d -> d.code() == code).toList();
     }
 
-    /** The files of a topology, path to text. */
+    /** Compiles a topology and returns the text of each file by its path. */
     public static SortedMap<String, String> compile(String yaml) {
         var files = new TreeMap<String, String>();
         for (ConfigFile f : new ConfigCompiler(templates()).compile(resolve(yaml))) {
@@ -131,17 +127,14 @@ public final class Topologies {
         return files;
     }
 
-    /** The published schema. */
     public static TopologySchema schema() {
         return SCHEMA;
     }
 
-    /** The packaged templates. */
     public static Templates templates() {
         return TEMPLATES;
     }
 
-    /** A packaged text. */
     public static String resource(String name) {
         try (InputStream in = Topologies.class.getResourceAsStream("/io/stretchc/" + name)) {
             return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);

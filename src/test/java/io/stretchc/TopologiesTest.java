@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class TopologiesTest {
     @Test
-    void theTopologyThatOtherTestsStartFromIsFine() {
+    void sharedSampleTopologyIsValid() {
         assertThat(Topologies.codes(Topologies.STRETCH)).containsOnly(Code.NW201, Code.PL116, Code.QM101);
     }
 }

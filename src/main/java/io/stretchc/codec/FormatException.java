@@ -2,9 +2,8 @@ package io.stretchc.codec;
 
 import java.io.IOException;
 
-/** The reason why a file is not valid; the message goes into a sentence about the file. */
+/** A file does not have the expected format. The message is a clause for a sentence about that file. */
 public final class FormatException extends IOException {
-    /** The message says what does not fit, without a full stop. */
     public FormatException(String message) {
         super(message);
     }

@@ -45,7 +45,7 @@ public record StoredField(
         return FIELDS_BY_RECORD.get(record);
     }
 
-    /** Returns whether the type is stored as one scalar or as a mapping that we do not look into. */
+    /** Returns whether the type is stored as a single value, not as a mapping of fields. */
     public static boolean isScalar(Class<?> type) {
         return !type.isRecord() || type == ServerVersion.class || isName(type);
     }

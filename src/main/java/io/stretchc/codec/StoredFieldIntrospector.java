@@ -66,7 +66,9 @@ final class StoredFieldIntrospector extends JacksonAnnotationIntrospector {
         return fieldOf(member).filter(StoredField::isInline).isPresent() ? NameTransformer.NOP : null;
     }
 
-    /** Gives an inline record a name that no key has. Jackson would otherwise take the key {@code stream} for the record. */
+    /**
+     * Gives an inline record a name that is no key. Jackson would otherwise read the key {@code stream} as the record.
+     */
     @Override
     public @Nullable PropertyName findNameForDeserialization(Annotated annotated) {
         return fieldOf(annotated)

@@ -1,3 +1,3 @@
-/** Formats that several kinds of files share: canonical YAML in both directions, and typed fields of JSON. */
+/** What all stored formats share: the Jackson mapping of records, their validation, and canonical YAML. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.codec;

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Prints how long a backup of 100,000 messages with headers takes as a whole process, and getting it back, ours beside that
- * of the nats CLI, in one run against one server; and the memory of ours. The CLI is {@code STRETCHC_NATS_CLI}, else {@code nats}.
+ * Compares the time and memory of backing up and restoring 100,000 messages with those of the nats CLI, in one run
+ * against one server. The CLI is {@code $STRETCHC_NATS_CLI}, or else {@code nats}.
  */
 public final class BackupBench {
     private static final int PORT = 20_700;
@@ -41,7 +41,7 @@ public final class BackupBench {
             try {
                 run(version, work);
             } finally {
-                remove(work);
+                deleteRecursively(work);
             }
         }
     }
@@ -65,7 +65,7 @@ public final class BackupBench {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            fill();
+            fillStream();
             Path ours = work.resolve("ours");
             Path theirs = work.resolve("theirs");
             String cli = System.getenv().getOrDefault("STRETCHC_NATS_CLI", "nats");
@@ -84,7 +84,7 @@ public final class BackupBench {
                             "--out",
                             ours.toString()),
                     3,
-                    () -> remove(ours));
+                    () -> deleteRecursively(ours));
             Measured they = Measured.of(
                     List.of(
                             cli,
@@ -102,8 +102,8 @@ public final class BackupBench {
                             "--consumers",
                             "--no-progress"),
                     3,
-                    () -> remove(theirs));
-            say(
+                    () -> deleteRecursively(theirs));
+            printLine(
                     "nats-server %s, %d messages: ours %.2f s and %d MB, the CLI %.2f s, %.1f times",
                     version,
                     MESSAGES,
@@ -125,7 +125,7 @@ public final class BackupBench {
                             "--account-context",
                             "A=" + context),
                     3,
-                    BackupBench::delete);
+                    BackupBench::deleteStream);
             Measured theyRestore = Measured.of(
                     List.of(
                             cli,
@@ -141,8 +141,8 @@ public final class BackupBench {
                             theirs.toString(),
                             "--no-progress"),
                     3,
-                    BackupBench::delete);
-            say(
+                    BackupBench::deleteStream);
+            printLine(
                     "restored, after it was read to its end: ours %.2f s and %d MB, the CLI without %.2f s, %.1f times",
                     weRestore.wall().toMillis() / 1000.0,
                     weRestore.peakKilobytes() / 1024,
@@ -154,11 +154,11 @@ public final class BackupBench {
     }
 
     @SuppressWarnings("SystemOut") // a report for the person who runs it
-    private static void say(String format, Object... values) {
+    private static void printLine(String format, Object... values) {
         System.out.printf(Locale.ROOT, format + "%n", values);
     }
 
-    private static void fill() throws Exception {
+    private static void fillStream() throws Exception {
         Connection c = connect();
         try {
             c.jetStreamManagement()
@@ -190,7 +190,7 @@ public final class BackupBench {
         }
     }
 
-    private static void delete() throws IOException {
+    private static void deleteStream() throws IOException {
         try {
             Connection c = connect();
             c.jetStreamManagement().deleteStream("big");
@@ -211,7 +211,7 @@ public final class BackupBench {
         return Nats.connectReconnectOnConnect(options);
     }
 
-    private static void remove(Path directory) throws IOException {
+    private static void deleteRecursively(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;
         }

@@ -4,7 +4,6 @@ package io.stretchc.bench;
 public final class Hello {
     private Hello() {}
 
-    /** Says hello. */
     @SuppressWarnings("SystemOut") // it is what the program is for
     public static void main(String[] args) {
         System.out.println("hello");

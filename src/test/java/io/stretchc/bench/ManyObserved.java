@@ -10,13 +10,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
 /**
- * One observation of a cluster of six servers with as many R3 streams as the argument says, each with a durable consumer:
- * what the servers answer is made here, read, put together, written as a snapshot and read again.
+ * Observes a scripted cluster of six servers, then writes and reads the snapshot. The argument is the number of R3
+ * streams, each of which has a durable consumer.
  */
 public final class ManyObserved {
     private ManyObserved() {}
 
-    /** Runs it once. */
     public static void main(String[] args) throws QueryFault, IOException {
         int streams = Integer.parseInt(args[0]);
         ClusterSnapshot snapshot = Snapshots.of(new ManyStreams(streams));

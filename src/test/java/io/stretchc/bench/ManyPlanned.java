@@ -14,8 +14,8 @@ import java.util.List;
 final class ManyPlanned {
     private ManyPlanned() {}
 
-    /** A lost site, with one copy left of each stream. */
-    static void lost(int streams, Path file) throws IOException {
+    /** Writes a snapshot after the loss of a site, with one replica left of each stream. */
+    static void writeAfterSiteLoss(int streams, Path file) throws IOException {
         World world = LostSite.of("2.10.27");
         for (int i = 0; i < streams; i++) {
             var stream = new World.Stream("emea_" + (i % 3 + 1), "us_1", "us_2");
@@ -29,7 +29,7 @@ final class ManyPlanned {
     }
 
     /** A healthy {@link LargeTopology}, with each stream in three of its ten sites. */
-    static void healthy(String topology, int streams, Path file) throws IOException {
+    static void writeHealthy(String topology, int streams, Path file) throws IOException {
         World world = World.of(Topologies.resolve(topology));
         for (int i = 0; i < streams; i++) {
             int at = i / 10 % 5;

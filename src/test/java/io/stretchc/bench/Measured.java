@@ -10,17 +10,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a command took as a whole process, the median of several runs.
+ * The cost of a command as a complete process: the median of several runs.
  *
- * @param wall from start to end
- * @param peakKilobytes most memory that was resident
+ * @param peakKilobytes the peak resident memory
  */
 record Measured(Duration wall, long peakKilobytes) {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
-    /** From there on, warm caches make little difference, and runs are alike. */
-    private static final Duration LONG = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    /** A command that takes this long is measured once, since warm caches make little difference to it. */
+    private static final Duration SINGLE_RUN_THRESHOLD = Duration.ofSeconds(5);
 
-    /** What has to be so before each run. */
+    /** Restores the starting state before each run. */
     interface Preparation {
         void prepare() throws IOException;
     }
@@ -29,7 +28,7 @@ record Measured(Duration wall, long peakKilobytes) {
     static Measured of(List<String> command, int runs, Preparation before) throws IOException, InterruptedException {
         before.prepare();
         Measured first = once(command);
-        if (first.wall.compareTo(LONG) > 0) {
+        if (first.wall.compareTo(SINGLE_RUN_THRESHOLD) > 0) {
             return first;
         }
         var all = new ArrayList<Measured>();
@@ -54,9 +53,9 @@ record Measured(Duration wall, long peakKilobytes) {
         long peak = 0;
         while (!process.waitFor(10, TimeUnit.MILLISECONDS)) {
             peak = Math.max(peak, peakOf(process.pid()));
-            if (System.nanoTime() - start > LIMIT.toNanos()) {
+            if (System.nanoTime() - start > TIMEOUT.toNanos()) {
                 process.destroyForcibly();
-                throw new IOException("took longer than " + LIMIT + ": " + command);
+                throw new IOException("took longer than " + TIMEOUT + ": " + command);
             }
         }
         var wall = Duration.ofNanos(System.nanoTime() - start);

@@ -17,7 +17,7 @@ class ReleaseScriptTest {
     private Path work;
 
     @BeforeEach
-    void aRepositoryWithOneCommit() throws IOException, InterruptedException {
+    void createRepositoryWithOneCommit() throws IOException, InterruptedException {
         write("bin/mvn", "#!/bin/sh\nmkdir -p target; echo \"mvn $*\"\n");
         assertThat(work.resolve("bin/mvn").toFile().setExecutable(true)).isTrue();
         write(
@@ -30,7 +30,7 @@ class ReleaseScriptTest {
     }
 
     @Test
-    void theTagIsTheVersion() throws IOException, InterruptedException {
+    void releaseVersionComesFromTheTag() throws IOException, InterruptedException {
         run("git tag v1.2.3");
 
         assertThat(run("src/dist/release.sh"))
@@ -39,7 +39,7 @@ class ReleaseScriptTest {
     }
 
     @Test
-    void theNotesAreTheSectionOfTheChangelog() throws IOException, InterruptedException {
+    void releaseNotesComeFromTheChangelogSection() throws IOException, InterruptedException {
         run("git tag v1.2.3 && src/dist/release.sh");
 
         assertThat(work.resolve("target/release-notes.md")).hasContent("\nB\n\n");

@@ -10,16 +10,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file that holds what a program must print. With {@code -Dgolden=write} a file that differs is rewritten, and the
- * test fails all the same: the change is to be read before it is committed.
+ * A file with the expected output of a test. With {@code -Dgolden=write} a file that differs is rewritten, and the test
+ * still fails, so that the change is reviewed before it is committed.
  */
 public record GoldenFile(Path path) {
-    /** Whether files are to be rewritten. An undefined property arrives as an empty text, or as its own placeholder. */
+    /**
+     * Returns whether golden files are to be rewritten. Maven passes an unset property as an empty text or as its
+     * placeholder.
+     */
     public static boolean rewriting() {
         return "write".equals(System.getProperty("golden"));
     }
 
-    /** Fails unless the text is, byte for byte, what the file holds. */
+    /** Fails unless the text equals the file byte for byte. */
     public void mustHold(String actual) {
         String expected = text();
         if (expected.equals(actual)) {

@@ -58,8 +58,9 @@ public final class SnapshotCodec {
     public String fingerprint(ClusterSnapshot snapshot) {
         try {
             MessageDigest digest = Sha256.begin();
-            List<StreamState> streams =
-                    snapshot.streams().stream().map(SnapshotCodec::lasting).toList();
+            List<StreamState> streams = snapshot.streams().stream()
+                    .map(SnapshotCodec::withoutEphemeralConsumers)
+                    .toList();
             ClusterSnapshot stable = snapshot.with(snapshot.servers(), snapshot.meta(), streams);
             var digestStream = new DigestOutputStream(OutputStream.nullOutputStream(), digest);
             MAPPER.stableWriter().writeValue(digestStream, SnapshotDocument.of(stable, null));
@@ -69,7 +70,7 @@ public final class SnapshotCodec {
         }
     }
 
-    private static StreamState lasting(StreamState stream) {
+    private static StreamState withoutEphemeralConsumers(StreamState stream) {
         List<ConsumerState> durable =
                 stream.consumers().stream().filter(ConsumerState::durable).toList();
         return durable.size() == stream.consumers().size()
@@ -102,12 +103,12 @@ public final class SnapshotCodec {
      */
     public Reading read(InputStream in, long limit) {
         var bounded = new BoundedInput(in, limit, () -> new IOException("too large"));
-        var sealed = new ChecksumInputStream(bounded);
-        try (var buffered = new BufferedInputStream(sealed)) {
+        var checksummed = new ChecksumInputStream(bounded);
+        try (var buffered = new BufferedInputStream(checksummed)) {
             requireSupportedFormat(buffered);
             SnapshotDocument document = readDocument(buffered);
             ClusterSnapshot snapshot = document.toSnapshot();
-            if (!sealed.checksum().equals(document.checksum())) {
+            if (!checksummed.checksum().equals(document.checksum())) {
                 return bad("its content was changed after it was written (checksum mismatch)");
             }
             Optional<String> contradiction = Contradiction.in(snapshot);
@@ -127,9 +128,9 @@ public final class SnapshotCodec {
         }
     }
 
-    private static Reading.Bad bad(String why) {
+    private static Reading.Bad bad(String reason) {
         return new Reading.Bad(
-                "This is not a valid snapshot: " + why + ". Make a new one with `stretchc observe -o FILE`.");
+                "This is not a valid snapshot: " + reason + ". Make a new one with `stretchc observe -o FILE`.");
     }
 
     /** Checks the format before anything else is read, and rewinds the stream. */

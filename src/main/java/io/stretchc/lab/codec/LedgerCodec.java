@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
-import io.stretchc.codec.Lines;
+import io.stretchc.codec.LineReader;
 import io.stretchc.codec.RecordMapper;
 import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
@@ -27,7 +27,7 @@ public final class LedgerCodec {
 
     private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.SPARSE, ENTRY);
 
-    /** The first line, without its end. */
+    /** Formats the header, which is the first line, without a line break. */
     public String line(Header header) {
         ObjectNode fields =
                 JsonNodeFactory.instance.objectNode().put(ENTRY, HEADER).put("format", FORMAT);
@@ -35,39 +35,38 @@ public final class LedgerCodec {
         return JsonText.line(fields);
     }
 
-    /** The line of an entry, without its end. */
+    /** Formats an entry, without a line break. */
     public String line(LedgerEntry entry) {
         return JsonText.line(MAPPER.toTree(entry));
     }
 
-    /** Reads a ledger to its end. */
     public LedgerIndex read(InputStream in) throws LedgerException, IOException {
-        var lines = new Lines(in);
-        LedgerIndex book = null;
+        var lines = new LineReader(in);
+        LedgerIndex index = null;
         int number = 1;
         try {
-            for (String line = lines.next(); line != null; line = lines.next()) {
-                if (book == null) {
-                    book = new LedgerIndex(header(line));
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (index == null) {
+                    index = new LedgerIndex(header(line));
                 } else {
-                    book.add(MAPPER.read(MAPPER.parseObject(line), LedgerEntry.class));
+                    index.add(MAPPER.read(MAPPER.parseObject(line), LedgerEntry.class));
                 }
                 number++;
             }
         } catch (FormatException e) {
-            if (book == null || !lines.cutOff()) {
+            if (index == null || !lines.isTruncated()) {
                 throw new LedgerException(
                         "Line " + number + " is not a line that `stretchc lab load` writes: " + e.getMessage() + ".");
             }
-            book.tear();
+            index.tear();
         } catch (LedgerException e) {
             throw new LedgerException("Line " + number + " contradicts the lines before it: " + e.getMessage()
                     + ". A ledger must not be edited.");
         }
-        if (book == null) {
+        if (index == null) {
             throw new LedgerException("It is empty.");
         }
-        return book;
+        return index;
     }
 
     private static Header header(String line) throws FormatException {

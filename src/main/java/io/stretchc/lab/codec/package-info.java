@@ -1,3 +1,3 @@
-/** Reads and writes ledgers of load. */
+/** Reads and writes the ledgers of load runs. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.lab.codec;

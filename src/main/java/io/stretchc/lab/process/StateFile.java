@@ -25,7 +25,7 @@ import java.util.function.Function;
 record StateFile(Path file) {
     private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.SPARSE);
     private static final int FORMAT = 1;
-    private static final long LARGEST = 16 << 20;
+    private static final long MAX_BYTES = 16 << 20;
 
     /** This file stores a role as the name of its directory, not as its wire name. */
     private static final String ROLE = "role";
@@ -38,20 +38,20 @@ record StateFile(Path file) {
      */
     Optional<LabState> read() throws LocalServerException {
         try {
-            if (Files.size(file) > LARGEST) {
-                throw broken("the file is too large");
+            if (Files.size(file) > MAX_BYTES) {
+                throw unusable("the file is too large");
             }
             return Optional.of(state(MAPPER.parseObject(Files.readString(file))));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (FormatException e) {
-            throw broken(String.valueOf(e.getMessage()));
+            throw unusable(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw broken("the file cannot be read");
+            throw unusable("the file cannot be read");
         }
     }
 
-    private LocalServerException broken(String why) {
+    private LocalServerException unusable(String why) {
         return LocalServerException.refused(
                 "The state of the lab, " + file + ", is not usable: " + why + ". `stretchc lab down --lab "
                         + Objects.requireNonNull(file.getParent()).getFileName()

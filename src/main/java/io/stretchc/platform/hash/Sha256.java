@@ -11,7 +11,6 @@ public final class Sha256 {
 
     private Sha256() {}
 
-    /** A digest to which bytes are added piece by piece. */
     public static MessageDigest begin() {
         try {
             return MessageDigest.getInstance("SHA-256");
@@ -20,12 +19,12 @@ public final class Sha256 {
         }
     }
 
-    /** Ends a digest: 64 hexadecimal digits in lower case. */
+    /** Completes the digest and returns it as 64 lower-case hexadecimal digits. */
     public static String hex(MessageDigest digest) {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    /** Ends a digest: {@code sha256:} and its hexadecimal digits. */
+    /** Completes the digest and returns it as {@code sha256:} and hexadecimal digits. */
     public static String named(MessageDigest digest) {
         return PREFIX + hex(digest);
     }

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The keys of the record are written beside those of the record that contains it, not in a mapping of their own. */
+/** Stores the keys of this record among those of the enclosing record, instead of in a nested mapping. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Inline {}

@@ -13,21 +13,21 @@ import java.lang.annotation.Target;
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Key {
 
-    /** Whether the key is left out when there is no value, or it is zero or false. */
+    /** Whether the key is omitted when the value is null, empty, zero or false. */
     boolean optional() default false;
 
-    /** Whether the text or list may be empty, or the number zero. A text that may be missing is empty when it is. */
+    /** Whether a plan or journal may have an empty text, an empty list or zero here. */
     boolean mayBeEmpty() default false;
 
-    /** Whether the text is an object of JSON, which is written as such. */
+    /** Whether the string holds a JSON object, which is stored as an object. */
     boolean json() default false;
 
-    /** Whether the value changes by itself, so that it does not count when two records are compared. */
+    /** Whether the value changes during normal operation, and is therefore left out of fingerprints. */
     boolean passing() default false;
 
-    /** The prefix of the text in files. */
+    /** A prefix that the text has in files only. */
     String prefix() default "";
 
-    /** An expression for a text after its prefix, or for each text of a list; empty where it may be anything. */
+    /** A regular expression for the text after its prefix, or for each text of a list; empty to allow anything. */
     String pattern() default "";
 }

@@ -1,3 +1,3 @@
-/** JSON as trees, for what every short command does, and the marks on records that are written to files. */
+/** JSON text and results, and the annotations that describe how records are stored. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.platform.json;

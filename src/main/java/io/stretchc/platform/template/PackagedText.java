@@ -6,11 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 
-/** The text files that are packaged with the program: constants, which stand in files of their own since they are no Java. */
+/** Reads the templates and tables that are packaged as resources. */
 public final class PackagedText {
     private PackagedText() {}
 
-    /** The text of a file, by its path below the directory of the program's resources. */
+    /** Reads a resource by its path below {@code io/stretchc}. */
     public static String of(String name) {
         try (InputStream in = PackagedText.class.getResourceAsStream("/io/stretchc/" + name)) {
             if (in == null) {
@@ -22,7 +22,7 @@ public final class PackagedText {
         }
     }
 
-    /** The lines of a table, without comments and empty lines. */
+    /** Reads a table without its comments and empty lines. */
     public static String table(String name) {
         return of(name).lines().filter(l -> !l.isEmpty() && !l.startsWith("#")).collect(Collectors.joining("\n"));
     }

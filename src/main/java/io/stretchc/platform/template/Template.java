@@ -8,9 +8,10 @@ import com.hubspot.jinjava.tree.Node;
 import java.util.Map;
 
 /**
- * A text in Jinja. It prints, tests and loops; every decision about a value is made before. No value is read as a
- * template, and a name without a value is a fault. Jinja takes the text {@code false} for the value: a template tests
- * no text that a user may choose, unless it is in quotes.
+ * A Jinja template. Values are never interpreted as templates, and an undefined variable is an error.
+ *
+ * <p>Jinjava treats the string {@code false} as false, so a template must not test a string that users choose, unless
+ * that string is quoted.
  */
 public final class Template {
     private final Jinjava engine = new Jinjava(JinjavaConfig.newBuilder()
@@ -27,17 +28,17 @@ public final class Template {
         parsed = interpreter(Map.of()).parse(text);
     }
 
-    /** A template that prints values as they are. */
+    /** Creates a template that inserts values unchanged. */
     public static Template plain(String text) {
         return new Template(text, false);
     }
 
-    /** A template of a page: in each value, what has a meaning in HTML is escaped. */
+    /** Creates a template that HTML-escapes every value. */
     public static Template html(String text) {
         return new Template(text, true);
     }
 
-    /** Prints the template with these values. Not for several threads at once. */
+    /** Renders the template. Not thread-safe. */
     public String render(Map<String, ?> values) {
         JinjavaInterpreter interpreter = interpreter(values);
         String text = interpreter.render(parsed);
@@ -48,7 +49,7 @@ public final class Template {
         return text;
     }
 
-    /** Uses the global context itself: a copy of it registers all filters again. */
+    /** Shares the engine's global context, because a copy would register all filters again for each of many servers. */
     private JinjavaInterpreter interpreter(Map<String, ?> values) {
         return new JinjavaInterpreter(engine, new Context(engine.getGlobalContext(), values), engine.getGlobalConfig());
     }

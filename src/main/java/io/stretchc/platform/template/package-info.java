@@ -1,3 +1,3 @@
-/** Texts with places for values. */
+/** Jinja templates and other packaged text resources. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.platform.template;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
-import io.stretchc.codec.Lines;
+import io.stretchc.codec.LineReader;
 import io.stretchc.codec.RecordMapper;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.json.JsonText;
@@ -24,12 +24,11 @@ import java.util.List;
  * action that it would have announced had not begun.
  */
 public final class JournalCodec {
-    /** The version of the format. */
     public static final int FORMAT = 1;
 
-    private static final String SUM = ",\"sum\":\"";
-    private static final int SUM_BYTES = 8;
-    private static final String DAMAGED =
+    private static final String CHECKSUM_KEY = ",\"sum\":\"";
+    private static final int CHECKSUM_BYTES = 8;
+    private static final String DAMAGED_JOURNAL_REMEDY =
             "Restore the file as it was, or check with `stretchc status` what was done, and make a new plan.";
 
     private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT, "event");
@@ -51,9 +50,9 @@ public final class JournalCodec {
     /**
      * Formats an entry as a line, with its line break.
      *
-     * @param before the previous line; empty for the first line
+     * @param previousLine the previous line; empty for the first line
      */
-    public String line(int number, String before, Entry entry) {
+    public String line(int number, String previousLine, Entry entry) {
         ObjectNode stored = MAPPER.toTree(entry);
         ObjectNode fields = stored.objectNode().put("n", number);
         fields.set("at", stored.remove("at"));
@@ -62,31 +61,31 @@ public final class JournalCodec {
             fields.put("format", FORMAT);
         }
         fields.setAll(stored);
-        String begin = JsonText.line(fields);
-        begin = begin.substring(0, begin.length() - 1);
-        return begin + SUM + sum(before, begin) + "\"}\n";
+        String lineStart = JsonText.line(fields);
+        lineStart = lineStart.substring(0, lineStart.length() - 1);
+        return lineStart + CHECKSUM_KEY + checksum(previousLine, lineStart) + "\"}\n";
     }
 
-    private static String sum(String before, String begin) {
-        return HexFormat.of().formatHex(Sha256.bytes(before + begin), 0, SUM_BYTES);
+    private static String checksum(String previousLine, String lineStart) {
+        return HexFormat.of().formatHex(Sha256.bytes(previousLine + lineStart), 0, CHECKSUM_BYTES);
     }
 
-    /** Returns whether a line, without its end, has the sum that it was written with. */
-    private static boolean intact(String before, String line) {
-        int at = line.lastIndexOf(SUM);
-        return at >= 0 && line.substring(at).equals(SUM + sum(before, line.substring(0, at)) + "\"}");
+    /** Returns whether a line, given without its line break, ends with the right checksum. */
+    private static boolean hasValidChecksum(String previousLine, String line) {
+        int at = line.lastIndexOf(CHECKSUM_KEY);
+        return at >= 0
+                && line.substring(at).equals(CHECKSUM_KEY + checksum(previousLine, line.substring(0, at)) + "\"}");
     }
 
-    /** Reads a journal line by line. */
     public Reading read(InputStream in) throws IOException {
-        var lines = new Lines(in);
+        var lines = new LineReader(in);
         var entries = new ArrayList<Entry>();
         int number = 1;
-        String before = "";
+        String previousLine = "";
         try {
-            for (String line = lines.next(); line != null; line = lines.next()) {
-                if (lines.cutOff()) {
-                    if (!begins(line, number)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (lines.isTruncated()) {
+                    if (!couldStartEntry(line, number)) {
                         throw new FormatException("it does not begin like one");
                     }
                     break;
@@ -103,28 +102,28 @@ public final class JournalCodec {
                 if ((number == 1) != (entry instanceof Entry.Opened)) {
                     throw new FormatException("a journal has `opened` once, at its beginning");
                 }
-                if (!intact(before, line)) {
+                if (!hasValidChecksum(previousLine, line)) {
                     throw new FormatException("this line or the one before it was changed after it was written");
                 }
                 entries.add(entry);
-                before = line + "\n";
+                previousLine = line + "\n";
                 number++;
             }
         } catch (FormatException e) {
             return new Reading.Bad(
                     "Line " + number + " does not belong into a journal of `stretchc apply`: " + e.getMessage() + ".",
-                    DAMAGED);
+                    DAMAGED_JOURNAL_REMEDY);
         }
-        return new Reading.Good(entries, lines.whole(), before);
+        return new Reading.Good(entries, lines.completeBytes(), previousLine);
     }
 
     /**
      * Returns whether a truncated line can be the start of an entry. Otherwise the file is not a journal, and {@code
      * apply} must not overwrite it. After a power failure, a file system may have left zeros instead.
      */
-    private static boolean begins(String line, int number) {
-        String begin = "{\"n\":" + number + ",";
-        return line.startsWith(begin) || begin.startsWith(line) || line.charAt(0) == 0;
+    private static boolean couldStartEntry(String line, int number) {
+        String lineStart = "{\"n\":" + number + ",";
+        return line.startsWith(lineStart) || lineStart.startsWith(line) || line.charAt(0) == 0;
     }
 
     private static Reading otherFormat(int format) {

@@ -32,8 +32,8 @@ final class OlderPlans {
     }
 
     /**
-     * Adds the precondition {@code meta_saved} to the first step that starts a meta group member on an empty store. Some
-     * versions of nats-server need it, and plans of format 1 lack it.
+     * Adds the precondition {@code meta_saved} to the first step that starts a meta group member on an empty store.
+     * Some versions of nats-server need it, and plans of format 1 lack it.
      */
     private static void requireSavedMetaLog(ObjectNode plan) throws FormatException {
         boolean needed = ServerVersion.parse(plan.path("version").asText())

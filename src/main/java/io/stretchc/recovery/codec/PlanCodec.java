@@ -10,7 +10,7 @@ import io.stretchc.codec.CanonicalYaml;
 import io.stretchc.codec.CanonicalYamlReader;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
-import io.stretchc.codec.Lines;
+import io.stretchc.codec.LineReader;
 import io.stretchc.codec.RecordMapper;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.BoundedInput;
@@ -37,16 +37,15 @@ import java.util.regex.Pattern;
  * the hash of the text below the header, so a plan that was edited by hand no longer matches the id that was approved.
  */
 public final class PlanCodec {
-    /** The version of the format. */
     public static final int FORMAT = 2;
 
     /** The placeholder in the header until the id is known. */
     public static final String UNKNOWN_ID = "sha256:" + "0".repeat(64);
 
     private static final String TITLE = "# A plan of stretchc.";
-    private static final String HEAD = TITLE + " Its id covers every line below: do not edit it, plan again.\n";
+    private static final String TITLE_LINE = TITLE + " Its id covers every line below: do not edit it, plan again.\n";
     /** The header has three lines: title, format and id. */
-    private static final int HEAD_LINES = 3;
+    private static final int HEADER_LINES = 3;
 
     private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT);
     private static final Pattern FORMAT_LINE = Pattern.compile("format: ([1-9][0-9]{0,8})");
@@ -68,17 +67,16 @@ public final class PlanCodec {
         return content(plan, OutputStream.nullOutputStream());
     }
 
-    /** The plan as YAML. */
     public String yaml(Plan plan) {
         var body = new ByteArrayOutputStream();
-        return head(FORMAT, content(plan, body)) + body.toString(StandardCharsets.UTF_8);
+        return header(FORMAT, content(plan, body)) + body.toString(StandardCharsets.UTF_8);
     }
 
     /**
      * Returns the header as UTF-8. Its length is the same for every plan, so it can be written before the id is known.
      */
     public static byte[] headBytes(String id) {
-        return head(FORMAT, id).getBytes(StandardCharsets.UTF_8);
+        return header(FORMAT, id).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Writes the content as UTF-8, and returns the id, which covers it. */
@@ -92,11 +90,11 @@ public final class PlanCodec {
         }
     }
 
-    private static String head(int format, String id) {
-        return HEAD + "format: " + format + "\nid: \"" + id + "\"\n";
+    private static String header(int format, String id) {
+        return TITLE_LINE + "format: " + format + "\nid: \"" + id + "\"\n";
     }
 
-    /** The plan as JSON, with the same keys. */
+    /** Formats the plan as JSON, with the keys of the YAML file. */
     public String json(Plan plan) {
         return json(plan, id(plan));
     }
@@ -123,12 +121,12 @@ public final class PlanCodec {
     public Reading read(InputStream in, int limit) throws IOException {
         var bounded = new BoundedInput(
                 in, limit - 1L, () -> new FormatException("it is larger than " + limit / (1024 * 1024) + " MB"));
-        var source = new Lines(bounded);
+        var reader = new LineReader(bounded);
         var lines = new ArrayList<String>();
-        MessageDigest body = Sha256.begin();
+        MessageDigest bodyDigest = Sha256.begin();
         int format = FORMAT;
         try {
-            for (String line = source.next(); line != null; line = source.next()) {
+            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (lines.isEmpty() && !line.startsWith(TITLE)) {
                     return bad("it does not begin like a plan");
                 }
@@ -139,9 +137,9 @@ public final class PlanCodec {
                     }
                 }
                 lines.add(line);
-                if (lines.size() > HEAD_LINES) {
-                    body.update(line.getBytes(StandardCharsets.UTF_8));
-                    body.update((byte) '\n');
+                if (lines.size() > HEADER_LINES) {
+                    bodyDigest.update(line.getBytes(StandardCharsets.UTF_8));
+                    bodyDigest.update((byte) '\n');
                 }
             }
         } catch (FormatException e) {
@@ -155,9 +153,9 @@ public final class PlanCodec {
             OlderPlans.migrate(format, tree);
             Plan plan = MAPPER.read(tree, Plan.class);
             validateSteps(plan);
-            String id = Sha256.named(body);
+            String id = Sha256.named(bodyDigest);
             boolean contentMatches = format == FORMAT ? id.equals(id(plan)) : hasSameContent(tree, plan);
-            if (source.cutOff() || !contentMatches || !head(format, id).equals(headerOf(lines))) {
+            if (reader.isTruncated() || !contentMatches || !header(format, id).equals(headerOf(lines))) {
                 return bad("it was changed after it was made: the id no longer matches its content");
             }
             return new Reading.Good(plan, id);
@@ -167,7 +165,7 @@ public final class PlanCodec {
     }
 
     private static String headerOf(List<String> lines) {
-        return String.join("\n", lines.subList(0, HEAD_LINES)) + "\n";
+        return String.join("\n", lines.subList(0, HEADER_LINES)) + "\n";
     }
 
     /** Checks what every plan of the planner has, so that a forged file is refused before it is shown or applied. */

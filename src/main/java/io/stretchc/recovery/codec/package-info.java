@@ -1,4 +1,4 @@
-/** Reads and writes plans and journals: one fixed YAML text for each plan. The keys of steps and conditions come from their records. */
+/** Reads and writes plan and journal files. */
 @NullMarked
 package io.stretchc.recovery.codec;
 

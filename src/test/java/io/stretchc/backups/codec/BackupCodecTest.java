@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Manifests, written, read, edited. */
 final class BackupCodecTest {
     private static final String HASH = "0123456789abcdef".repeat(4);
     private static final BackupManifest MANIFEST = new BackupManifest(
@@ -35,12 +34,12 @@ final class BackupCodecTest {
     private final BackupCodec codec = new BackupCodec();
 
     @Test
-    void whatIsWrittenIsReadAgain() {
+    void manifestSurvivesARoundTrip() {
         assertThat(codec.read(codec.text(MANIFEST))).isEqualTo(new Reading.Good(MANIFEST));
     }
 
     @Test
-    void whatWasEditedIsTold() {
+    void editedManifestIsRefused() {
         String text = codec.text(MANIFEST);
 
         for (String edited : new String[] {
@@ -59,13 +58,13 @@ final class BackupCodecTest {
     }
 
     @Test
-    void theSchemaDescribesTheManifest() throws IOException {
+    void manifestMatchesItsSchema() throws IOException {
         assertThat(JsonOutput.errors("backup", codec.text(MANIFEST))).isEmpty();
         assertThat(JsonOutput.errors("backup", "{\"format\":1}")).isNotEmpty();
     }
 
     @Test
-    void theFileOfTheNatsCliIsLaidOutAsThere() {
+    void backupJsonHasTheLayoutOfTheNatsCli() {
         var file = BackupFile.read("{\"type\":\"x\",\"config\":{\"name\":\"foo\",\"subjects\":[\"a\"],\"sources\":[],"
                         + "\"consumer_limits\":{}},\"state\":{\"messages\":2,\"last_seq\":5}}")
                 .orElseThrow();

@@ -16,13 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots to files and back. */
 final class SnapshotCodecTest {
     private static final long LIMIT = 100 << 20;
 
     private final SnapshotCodec codec = new SnapshotCodec();
 
-    private static ClusterSnapshot some() throws QueryFault {
+    private static ClusterSnapshot sampleSnapshot() throws QueryFault {
         ClusterSnapshot s = Snapshots.of(new ManyStreams(5));
         var gaps = List.of(new Gap("server \u001b[2Jx", "quotes \" and\nlines"), new Gap("a", "b"));
         return new ClusterSnapshot(s.cluster(), s.domain(), s.servers(), s.meta(), s.streams(), gaps);
@@ -39,8 +38,8 @@ final class SnapshotCodecTest {
     }
 
     @Test
-    void whatIsWrittenReadsBackEqual() throws Exception {
-        ClusterSnapshot snapshot = some();
+    void snapshotSurvivesARoundTrip() throws Exception {
+        ClusterSnapshot snapshot = sampleSnapshot();
 
         String text = text(snapshot);
 
@@ -50,14 +49,14 @@ final class SnapshotCodecTest {
     }
 
     @Test
-    void theSchemaDescribesIt() throws Exception {
-        assertThat(JsonOutput.errors("snapshot", text(some()))).isEmpty();
+    void snapshotMatchesItsSchema() throws Exception {
+        assertThat(JsonOutput.errors("snapshot", text(sampleSnapshot()))).isEmpty();
         assertThat(JsonOutput.errors("snapshot", "{\"format\":2}")).isNotEmpty();
     }
 
     @Test
-    void everyCutIsTold() throws Exception {
-        String text = text(some());
+    void snapshotTruncatedAnywhereIsRefused() throws Exception {
+        String text = text(sampleSnapshot());
 
         for (int end = 0; end < text.length() - 2; end += 97) {
             Reading reading = read(text.substring(0, end));
@@ -70,8 +69,8 @@ final class SnapshotCodecTest {
     }
 
     @Test
-    void changesByHandAreTold() throws Exception {
-        String text = text(some());
+    void editedSnapshotIsRefused() throws Exception {
+        String text = text(sampleSnapshot());
 
         for (String changed : List.of(
                 text.replace("\"name\":\"s3\"", "\"name\":\"s9\""),
@@ -102,8 +101,8 @@ final class SnapshotCodecTest {
     }
 
     @Test
-    void noMoreIsReadThanTheLimit() throws Exception {
-        byte[] bytes = text(some()).getBytes(StandardCharsets.UTF_8);
+    void snapshotOverTheSizeLimitIsRefused() throws Exception {
+        byte[] bytes = text(sampleSnapshot()).getBytes(StandardCharsets.UTF_8);
 
         Reading reading = codec.read(new ByteArrayInputStream(bytes), 500, Runnable::run);
 
@@ -111,8 +110,8 @@ final class SnapshotCodecTest {
     }
 
     @Test
-    void theFingerprintIsOfWhatStays() throws Exception {
-        ClusterSnapshot a = some();
+    void fingerprintIgnoresVolatileValues() throws Exception {
+        ClusterSnapshot a = sampleSnapshot();
         var b = new ClusterSnapshot(a.cluster(), a.domain(), a.servers(), a.meta(), a.streams(), List.of());
         var c = new ClusterSnapshot(
                 a.cluster(), a.domain(), a.servers(), a.meta(), a.streams().subList(1, 5), a.gaps());

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ledgers as lines, whole, cut off and spoilt. */
 class LedgerCodecTest {
     private static final Header HEADER = new Header(
             "run1",
@@ -52,7 +51,7 @@ class LedgerCodecTest {
     private final LedgerCodec codec = new LedgerCodec();
 
     @Test
-    void readsWhatItWrites() throws Exception {
+    void ledgerSurvivesARoundTrip() throws Exception {
         LedgerIndex book = read(text());
 
         assertThat(book.header()).isEqualTo(HEADER);
@@ -77,7 +76,7 @@ class LedgerCodecTest {
     }
 
     @Test
-    void toleratesEveryCutOfTheLastLine() throws Exception {
+    void ledgerWithATruncatedLastLineIsRead() throws Exception {
         String whole = text();
         int lastLine = whole.lastIndexOf('\n', whole.length() - 2) + 1;
         for (int end = lastLine + 1; end < whole.length() - 1; end++) {
@@ -103,7 +102,7 @@ class LedgerCodecTest {
                 "{\"entry\":\"attempt\",\"at\":1,\"writer\":\"w1\",\"n\":99999999999}",
                 "{\"entry\":\"ack\",\"at\":1,\"writer\":\"w2\",\"n\":1,\"stream\":\"LOAD_R3\",\"seq\":1}"
             })
-    void saysWhichLineIsSpoilt(String line) {
+    void invalidLedgerLineIsReportedWithItsNumber(String line) {
         String[] lines = text().split("\n", -1);
         lines[3] = line;
 
@@ -114,13 +113,13 @@ class LedgerCodecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "no ledger", "{\"entry\":\"end\",\"at\":1}\n", "{\"entry\":\"header\"}\n"})
-    void saysWhatIsNoLedger(String text) {
+    void fileThatIsNotALedgerIsRefused(String text) {
         assertThatThrownBy(() -> read(text)).isInstanceOf(LedgerException.class);
     }
 
     /** A third of the entries are attempts; the whole must be read and audited in little memory. */
     @Test
-    void readsAMillionEntries() throws Exception {
+    void ledgerOfAMillionEntriesIsReadAndAudited() throws Exception {
         int messages = 400_000;
         LedgerIndex book = codec.read(new Made(messages));
         var leader = new Readback(book, "us_1");
@@ -149,7 +148,7 @@ class LedgerCodecTest {
         return codec.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** A ledger that is made while it is read. */
+    /** A ledger that is generated while it is read. */
     private final class Made extends InputStream {
         private final int messages;
         private int made;

@@ -9,24 +9,29 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Plan files that somebody edited, and gave the id that their new content has. */
+/** Forges plan files: edits them, and gives them the id that matches their new content. */
 public final class Forgery {
-    private static final int HEAD = 3;
+    private static final int HEADER_LINES = 3;
+
+    private enum ValueKind {
+        TEXT,
+        NUMBER
+    }
 
     private Forgery() {}
 
     /**
-     * A file, one thing of which was changed.
+     * A plan file with one edit.
      *
-     * @param place the line that was changed, as it was
+     * @param place the number and former text of the edited line
      */
     public record Edit(String place, String yaml) {}
 
-    /** With each list that is not empty made empty. */
+    /** Returns one forgery for each non-empty list, with that list emptied. */
     public static List<Edit> emptied(String yaml) {
         List<String> lines = lines(yaml);
         var edits = new ArrayList<Edit>();
-        for (int i = HEAD; i + 1 < lines.size(); i++) {
+        for (int i = HEADER_LINES; i + 1 < lines.size(); i++) {
             int indent = indent(lines.get(i));
             if (lines.get(i).endsWith(":") && lines.get(i + 1).startsWith(" ".repeat(indent + 2) + "-")) {
                 int end = i + 1;
@@ -36,32 +41,32 @@ public final class Forgery {
                 var edited = new ArrayList<>(lines.subList(0, i));
                 edited.add(lines.get(i) + " []");
                 edited.addAll(lines.subList(end, lines.size()));
-                edits.add(new Edit((i + 1) + ": " + lines.get(i), sealed(edited)));
+                edits.add(new Edit((i + 1) + ": " + lines.get(i), withMatchingId(edited)));
             }
         }
         return edits;
     }
 
-    /** With another text in each place that holds one, one of places that look alike; each place meets one of the texts. */
+    /** Returns one forgery for each distinct text field, with its value replaced by one of the given texts. */
     public static List<Edit> retold(String yaml, List<String> texts) {
         var edits = new ArrayList<Edit>();
-        for (int line : places(yaml, false)) {
+        for (int line : distinctFieldLines(yaml, ValueKind.TEXT)) {
             edits.add(edit(yaml, line, Messages.json(texts.get(line % texts.size()))));
         }
         return edits;
     }
 
-    /** With another number in each place that holds one, one of places that look alike. */
+    /** Returns one forgery for each distinct numeric field, with its value replaced. */
     public static List<Edit> renumbered(String yaml, long number) {
-        return places(yaml, true).stream()
+        return distinctFieldLines(yaml, ValueKind.NUMBER).stream()
                 .map(line -> edit(yaml, line, String.valueOf(number)))
                 .toList();
     }
 
-    /** With another text in all those places, one of which look alike, where it passes. */
+    /** Returns one forgery with the text in every distinct text field for which the predicate accepts it. */
     public static String retold(String yaml, String text, Predicate<Edit> passes) {
         String forged = yaml;
-        for (int line : places(yaml, false)) {
+        for (int line : distinctFieldLines(yaml, ValueKind.TEXT)) {
             Edit next = edit(forged, line, Messages.json(text));
             forged = passes.test(next) ? next.yaml() : forged;
         }
@@ -72,22 +77,21 @@ public final class Forgery {
         List<String> lines = lines(yaml);
         String old = lines.get(line);
         var edited = new ArrayList<>(lines);
-        edited.set(line, old.substring(0, value(old)) + " " + value);
-        return new Edit((line + 1) + ": " + old, sealed(edited));
+        edited.set(line, old.substring(0, valueOffset(old)) + " " + value);
+        return new Edit((line + 1) + ": " + old, withMatchingId(edited));
     }
 
-    /** Where the value begins. */
-    private static int value(String line) {
+    private static int valueOffset(String line) {
         return line.strip().startsWith("- ") ? indent(line) + 1 : line.indexOf(':') + 1;
     }
 
-    private static List<Integer> places(String yaml, boolean numbers) {
+    private static List<Integer> distinctFieldLines(String yaml, ValueKind wanted) {
         List<String> lines = lines(yaml);
         var seen = new TreeSet<String>();
         var places = new ArrayList<Integer>();
         String kind = "";
         String key = "";
-        for (int i = HEAD; i < lines.size(); i++) {
+        for (int i = HEADER_LINES; i < lines.size(); i++) {
             String line = lines.get(i);
             String body = line.strip();
             if (body.equals("-")) {
@@ -99,9 +103,11 @@ public final class Forgery {
             if (key.equals("kind")) {
                 kind = body;
             }
-            String value = line.substring(value(line)).strip();
+            String value = line.substring(valueOffset(line)).strip();
             boolean none = value.isEmpty() || value.equals("[]") || value.equals("{}");
-            if (!none && value.matches("-?[0-9]+") == numbers && seen.add(kind + " " + indent(line) + " " + key)) {
+            if (!none
+                    && value.matches("-?[0-9]+") == (wanted == ValueKind.NUMBER)
+                    && seen.add(kind + " " + indent(line) + " " + key)) {
                 places.add(i);
             }
         }
@@ -116,8 +122,8 @@ public final class Forgery {
         return line.length() - line.stripLeading().length();
     }
 
-    private static String sealed(List<String> lines) {
-        String body = String.join("\n", lines.subList(HEAD, lines.size())) + "\n";
+    private static String withMatchingId(List<String> lines) {
+        String body = String.join("\n", lines.subList(HEADER_LINES, lines.size())) + "\n";
         return new String(PlanCodec.headBytes(Sha256.named(body)), StandardCharsets.UTF_8) + body;
     }
 }

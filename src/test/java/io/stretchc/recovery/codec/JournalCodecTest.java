@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Journals as files: what was written comes back, and nothing that was cut off or edited. */
 class JournalCodecTest {
     private static final Instant AT = Instant.parse("2026-01-31T12:00:00.5Z");
     private static final StepId STEP = new StepId("remove-us_1");
@@ -63,7 +62,7 @@ class JournalCodecTest {
     }
 
     @Test
-    void entriesComeBackAsTheyWere() {
+    void journalEntriesSurviveARoundTrip() {
         String text = text();
 
         assertThat(read(text)).isEqualTo(good(ALL, text));
@@ -72,7 +71,7 @@ class JournalCodecTest {
     }
 
     @Test
-    void wherEverItIsCutOffTheWholeLinesBeforeCount() {
+    void truncatedJournalKeepsItsCompleteLines() {
         String text = text();
         for (int end = 0; end <= text.length(); end++) {
             String cut = text.substring(0, end);
@@ -89,7 +88,7 @@ class JournalCodecTest {
     }
 
     @Test
-    void thatAnyByteIsAnotherOrAnyLineGoneTwiceOrElsewhereIsSaid() {
+    void changedByteOrMissingDuplicatedOrMovedLineIsDetected() {
         String text = text();
         for (int at = 0; at < text.length() - 1; at++) {
             String other = text.charAt(at) == '0' ? "1" : "0";
@@ -111,7 +110,7 @@ class JournalCodecTest {
     }
 
     @Test
-    void whatWasEditedIsSaidWithItsLine() {
+    void editedJournalIsRefusedWithTheLineNumber() {
         String text = text();
 
         assertThat(reason(text.replaceFirst("(?m)^.*\"event\":\"run\".*\n", "")))
@@ -131,14 +130,14 @@ class JournalCodecTest {
     }
 
     @Test
-    void aFileWithoutAnyEndOfLineIsNoJournalUnlessItBeginsLikeOne() {
+    void fileWithoutALineBreakIsAJournalOnlyIfItStartsLikeOne() {
         assertThat(reason("my notes"))
                 .isEqualTo("Line 1 does not belong into a journal of `stretchc apply`: it does not begin like one.");
         assertThat(read("\0\0\0\0")).as("zeros after a power failure").isEqualTo(good(List.of(), ""));
     }
 
     @Test
-    void theSchemaDescribesEachLine() throws IOException {
+    void everyJournalLineMatchesTheSchema() throws IOException {
         for (String line : text().lines().toList()) {
             assertThat(JsonOutput.errors("journal", line)).as(line).isEmpty();
             assertThat(JsonOutput.errors("journal", line.replaceFirst("\\{", "{\"more\":1,")))

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plans as files: the same bytes, the same plan back, and nothing that was edited. */
 class PlanCodecTest {
     private static final int LIMIT = 1024 * 1024;
 
@@ -24,7 +23,7 @@ class PlanCodecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.15.1"})
-    void aPlanComesBackAsItWas(String version) throws IOException {
+    void planSurvivesARoundTrip(String version) throws IOException {
         Plan plan = LostSite.recover(version);
 
         assertThat(read(codec.yaml(plan))).isEqualTo(new Reading.Good(plan, codec.id(plan)));
@@ -32,7 +31,7 @@ class PlanCodecTest {
     }
 
     @Test
-    void namesThatLookLikeYamlComeBackAsTheyWere() throws IOException {
+    void namesThatLookLikeYamlSurviveARoundTrip() throws IOException {
         for (String odd : new String[] {"no", "1.5", "- a: b", "#x", "\"'\\", "é😀", "a: b", "~", "*x", "$(id)`id`"}) {
             World world = LostSite.of("2.10.27");
             world.with(odd, new World.Stream("emea_1", "us_1", "us_2"));
@@ -47,7 +46,7 @@ class PlanCodecTest {
     }
 
     @Test
-    void anEditedPlanIsToldAsOne() throws IOException {
+    void editedPlanIsRefused() throws IOException {
         String yaml = codec.yaml(LostSite.recover("2.10.27"));
 
         assertThat(reason(yaml.replace("within_seconds: 30", "within_seconds: 31")))
@@ -60,7 +59,7 @@ class PlanCodecTest {
     }
 
     @Test
-    void whatIsNoPlanIsToldAsOne() throws IOException {
+    void fileThatIsNotAPlanIsRefused() throws IOException {
         for (String text : new String[] {
             "",
             "{}",
@@ -85,7 +84,7 @@ class PlanCodecTest {
     }
 
     @Test
-    void aPlanOfANewerFormatIsToldFromADamagedOne() throws IOException {
+    void newerPlanFormatIsDistinguishedFromDamage() throws IOException {
         String yaml = codec.yaml(LostSite.recover("2.10.27"));
 
         assertThat(read(yaml.replace("format: 2\n", "format: 3\n")))
@@ -114,14 +113,14 @@ class PlanCodecTest {
     }
 
     @Test
-    void aFileThatIsTooLargeIsNotRead() throws IOException {
+    void planOverTheSizeLimitIsRefused() throws IOException {
         byte[] much = new byte[LIMIT];
 
         assertThat(codec.read(new ByteArrayInputStream(much), LIMIT)).isInstanceOf(Reading.Bad.class);
     }
 
     @Test
-    void theSchemaDescribesThePlan() throws IOException {
+    void planMatchesItsSchema() throws IOException {
         for (String version : new String[] {"2.10.27", "2.12.8", "2.12.15", "2.15.1"}) {
             assertThat(JsonOutput.errors("plan", codec.json(LostSite.recover(version))))
                     .isEmpty();

@@ -20,8 +20,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Generates samples of every kind of a sealed type from its stored fields: with and without each optional value, and with
- * every enum value. A new kind has samples without further work.
+ * Generates samples of every kind of a sealed type from its stored fields: with and without each optional value, and
+ * with every enum value. A new kind has samples without further work.
  */
 public final class Samples {
     static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT);
