@@ -44,7 +44,8 @@ final class StoredFieldIntrospector extends JacksonAnnotationIntrospector {
                 kindKey,
                 /* defaultImpl= */ null,
                 /* idVisible= */ false,
-                /* requireTypeIdForSubtypes= */ true);
+                /* requireTypeIdForSubtypes= */ true,
+                /* writeTypeIdForDefaultImpl= */ null);
     }
 
     private static boolean hasKinds(Class<?> type) {
