@@ -14,45 +14,45 @@ import org.jspecify.annotations.Nullable;
 
 /** The subject alternative names of a certificate. The common name is ignored, as by the {@code nats} CLI. */
 record CertificateNames(List<String> hosts, List<String> addresses) {
-    private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
-    private static final int HOST = 2;
-    private static final int IP = 7;
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
+    private static final int SAN_DNS_NAME = 2;
+    private static final int SAN_IP_ADDRESS = 7;
 
     static CertificateNames of(X509Certificate certificate) {
         try {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-            return new CertificateNames(named(names, HOST), named(names, IP));
+            return new CertificateNames(namesOfType(names, SAN_DNS_NAME), namesOfType(names, SAN_IP_ADDRESS));
         } catch (CertificateParsingException e) {
             return new CertificateNames(List.of(), List.of());
         }
     }
 
-    private static List<String> named(@Nullable Collection<List<?>> names, int kind) {
+    private static List<String> namesOfType(@Nullable Collection<List<?>> names, int sanType) {
         return names == null
                 ? List.of()
                 : names.stream()
-                        .filter(n -> n.get(0).equals(kind))
+                        .filter(n -> n.get(0).equals(sanType))
                         .map(n -> String.valueOf(n.get(1)))
                         .toList();
     }
 
     /** Returns whether the certificate is valid for a host name or IP address. */
-    boolean include(String host) {
-        return ADDRESS.matcher(host).matches()
-                ? addresses.stream().anyMatch(a -> address(a).equals(address(host)))
-                : hosts.stream().anyMatch(h -> matches(h, host));
+    boolean matchesHost(String host) {
+        return IP_ADDRESS.matcher(host).matches()
+                ? addresses.stream().anyMatch(a -> normaliseAddress(a).equals(normaliseAddress(host)))
+                : hosts.stream().anyMatch(h -> matchesPattern(h, host));
     }
 
     /** Matches a host name. A wildcard stands for exactly the first label. */
-    private static boolean matches(String pattern, String host) {
+    private static boolean matchesPattern(String pattern, String host) {
         String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-        String known = pattern.toLowerCase(Locale.ROOT);
-        return known.startsWith("*.")
-                ? name.indexOf('.') > 0 && name.substring(name.indexOf('.')).equals(known.substring(1))
-                : name.equals(known);
+        String lowerPattern = pattern.toLowerCase(Locale.ROOT);
+        return lowerPattern.startsWith("*.")
+                ? name.indexOf('.') > 0 && name.substring(name.indexOf('.')).equals(lowerPattern.substring(1))
+                : name.equals(lowerPattern);
     }
 
-    private static String address(String text) {
+    private static String normaliseAddress(String text) {
         try {
             return InetAddress.getByName(text).getHostAddress();
         } catch (UnknownHostException e) {
@@ -61,14 +61,14 @@ record CertificateNames(List<String> hosts, List<String> addresses) {
     }
 
     /** Explains that the certificate matches none of the expected names, with a remedy, as the end of a sentence. */
-    String refusal(List<String> wanted) {
-        String not = "not for " + Messages.all(wanted);
+    String describeMismatch(List<String> expected) {
+        String mismatch = "not for " + Messages.all(expected);
         if (hosts.isEmpty() && addresses.isEmpty()) {
-            return "its certificate names no host (it has no `subjectAltName`), " + not
+            return "its certificate names no host (it has no `subjectAltName`), " + mismatch
                     + ". Give the server a certificate with its name";
         }
         List<String> names = Stream.concat(hosts.stream(), addresses.stream()).toList();
-        return "its certificate is for " + Messages.all(names) + ", " + not
+        return "its certificate is for " + Messages.all(names) + ", " + mismatch
                 + ", so another machine may have answered. If the server is the right one, as behind a forwarded port, say"
                 + " so with `--tls-name " + Messages.plain(names.get(0)) + "`";
     }

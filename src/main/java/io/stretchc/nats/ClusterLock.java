@@ -60,7 +60,7 @@ public final class ClusterLock implements AutoCloseable {
             this(description, since.toEpochMilli());
         }
 
-        private String json() {
+        private String toJson() {
             return JsonText.line(JsonNodeFactory.instance
                     .objectNode()
                     .put("holder", description)
@@ -114,12 +114,12 @@ public final class ClusterLock implements AutoCloseable {
         if (!(before instanceof State.Uncontested)) {
             return before;
         }
-        query.answer(subject, self.json());
+        query.answer(subject, self.toJson());
         flush();
         if (hasServerError()) {
-            return rejected();
+            return permissionFailure();
         }
-        List<ServerName> unconfirmed = withoutRoundTrip(servers);
+        List<ServerName> unconfirmed = findUnconfirmedServers(servers);
         if (!unconfirmed.isEmpty()) {
             return new State.Unknown(Messages.text(
                     "%s did not respond within %s s, and another apply may be connected there.",
@@ -148,7 +148,7 @@ public final class ClusterLock implements AutoCloseable {
                 return new State.Uncontested();
             }
             if (hasServerError()) {
-                return rejected();
+                return permissionFailure();
             }
         }
         return new State.Unknown(Messages.text("""
@@ -171,7 +171,7 @@ public final class ClusterLock implements AutoCloseable {
         return error != null && !error.isEmpty();
     }
 
-    private State rejected() {
+    private State permissionFailure() {
         return new State.Unknown(Messages.text("""
                 The server answered `%s`. The system user must be allowed to publish and subscribe to
                 `STRETCHC.APPLY.*`.""", query.connection().getLastError()));
@@ -188,7 +188,7 @@ public final class ClusterLock implements AutoCloseable {
     }
 
     /** Makes a round trip to each server, and returns those that neither responded nor have left the cluster. */
-    private List<ServerName> withoutRoundTrip(List<ServerState> servers) {
+    private List<ServerName> findUnconfirmedServers(List<ServerState> servers) {
         ExecutorService threads = Threads.pool("lock", PARALLEL_ROUND_TRIPS);
         try {
             List<CompletableFuture<List<ServerName>>> results = servers.stream()

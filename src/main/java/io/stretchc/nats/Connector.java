@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /** Opens NATS connections, and turns the library's failures into messages that name the cause and a remedy. */
 public final class Connector {
     private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(4);
 
     /**
      * How long nats-server waits for credentials by default. It can answer later ones with the same error as wrong ones,
@@ -45,60 +45,68 @@ public final class Connector {
      * announces. Servers that sent a greeting are tried first, and the greeting decides on TLS, as with the {@code
      * nats} CLI.
      *
-     * @param more sets further options
+     * @param customizer sets further options
      */
-    public static Connection connect(Login login, UnaryOperator<Options.Builder> more) throws QueryFault {
-        return connect(login, Greetings.at(login.urls()), more);
+    public static Connection connect(Login settings, UnaryOperator<Options.Builder> customizer) throws QueryFault {
+        return connect(settings, Greetings.at(settings.urls()), customizer);
     }
 
     /** Connects, reusing greetings that were already collected for the same addresses. */
-    static Connection connect(Login login, Greetings greetings, UnaryOperator<Options.Builder> more) throws QueryFault {
-        List<Greeting> heard = heard(login, greetings);
-        if (heard.isEmpty()) {
-            throw silent(login, greetings.all());
+    static Connection connect(Login settings, Greetings greetings, UnaryOperator<Options.Builder> customizer)
+            throws QueryFault {
+        List<Greeting> candidates = findCandidates(settings, greetings);
+        if (candidates.isEmpty()) {
+            throw unreachableFailure(settings, greetings.all());
         }
         for (int attempt = 1; ; attempt++) {
-            var watch = new Watch();
-            Options options = options(login, heard, more, watch);
-            LOG.debug("Connecting to {}, attempt {}", place(heard), attempt);
-            long begun = System.nanoTime();
-            Threads.start("connect", () -> attempt(options, watch));
+            var errors = new ConnectionErrorListener();
+            Options options = buildOptions(settings, candidates, customizer, errors);
+            LOG.debug("Connecting to {}, attempt {}", formatUrls(candidates), attempt);
+            long start = System.nanoTime();
+            Threads.start("connect", () -> attemptConnection(options, errors));
             try {
-                Connection connection = watch.outcome.get();
+                Connection connection = errors.outcome.get();
                 LOG.debug(
                         "Connected to {} in {} ms",
                         Messages.plain(connection.getServerInfo().getServerName()),
-                        Duration.ofNanos(System.nanoTime() - begun).toMillis());
+                        Duration.ofNanos(System.nanoTime() - start).toMillis());
                 return connection;
             } catch (InterruptedException e) {
-                watch.outcome.cancel(false); // a connection that is established later is closed
+                errors.outcome.cancel(false); // a connection that is established later is closed
                 throw Threads.interrupted(QueryFault.unreachable("Interrupted while connecting."));
             } catch (ExecutionException e) {
-                boolean rejected = e.getCause() instanceof AuthenticationException || watch.refused();
+                boolean rejected = e.getCause() instanceof AuthenticationException || errors.isRejected();
                 LOG.debug(
                         "Connecting failed; credentials rejected: {}, authentication timed out: {}",
                         rejected,
-                        watch.timedOut());
-                if (!rejected && !watch.timedOut()) {
-                    throw fault(login, heard, e.getCause(), watch);
+                        errors.hasTimedOut());
+                if (!rejected && !errors.hasTimedOut()) {
+                    throw connectionFailure(settings, candidates, e.getCause(), errors);
                 }
-                Duration took = Duration.ofNanos(System.nanoTime() - begun);
-                boolean slow = watch.timedOut() || took.compareTo(DEFAULT_AUTH_TIMEOUT) >= 0;
+                Duration took = Duration.ofNanos(System.nanoTime() - start);
+                boolean slow = errors.hasTimedOut() || took.compareTo(DEFAULT_AUTH_TIMEOUT) >= 0;
                 if (!slow && attempt > 1) {
-                    throw wrongCredentials(login, heard);
+                    throw wrongCredentialsFailure(settings, candidates);
                 }
                 if (attempt == AUTH_ATTEMPTS) {
-                    throw slowAuthentication(heard, took);
+                    throw slowAuthenticationFailure(candidates, took);
                 }
             }
         }
     }
 
-    private static Options options(Login login, List<Greeting> heard, UnaryOperator<Options.Builder> more, Watch watch)
+    private static Options buildOptions(
+            Login settings,
+            List<Greeting> candidates,
+            UnaryOperator<Options.Builder> customizer,
+            ConnectionErrorListener errors)
             throws QueryFault {
         try {
-            check(login, heard);
-            return more.apply(options(login, heard)).errorListener(watch).build();
+            checkTlsRequirements(settings, candidates);
+            return customizer
+                    .apply(baseOptions(settings, candidates))
+                    .errorListener(errors)
+                    .build();
         } catch (CredentialsException e) {
             throw QueryFault.login(e.getMessage());
         }
@@ -107,79 +115,84 @@ public final class Connector {
     /**
      * Returns the servers that sent a greeting or, with TLS-first, that accepted a connection and await the handshake.
      */
-    private static List<Greeting> heard(Login login, Greetings greetings) {
-        List<Greeting> heard =
-                greetings.soon().stream().filter(g -> g.info() != null).toList();
-        boolean waiting = heard.isEmpty() && login.tls().first();
-        return waiting ? greetings.all().stream().filter(Greeting::hangs).toList() : heard;
+    private static List<Greeting> findCandidates(Login settings, Greetings greetings) {
+        List<Greeting> candidates =
+                greetings.awaitPrompt().stream().filter(g -> g.info() != null).toList();
+        boolean awaitsHandshake = candidates.isEmpty() && settings.tls().first();
+        return awaitsHandshake
+                ? greetings.all().stream().filter(Greeting::hangs).toList()
+                : candidates;
     }
 
     /**
      * Runs in its own thread, so that a rejection is reported at once: the library goes on to try other servers for
      * seconds.
      */
-    private static void attempt(Options options, Watch watch) {
+    private static void attemptConnection(Options options, ConnectionErrorListener errors) {
         try {
             Connection connection = Nats.connect(options);
-            if (!watch.outcome.complete(connection)) {
+            if (!errors.outcome.complete(connection)) {
                 connection.close();
             }
         } catch (IOException | RuntimeException e) {
-            watch.outcome.completeExceptionally(e);
+            errors.outcome.completeExceptionally(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Returns whether TLS is requested, by a setting or by the scheme of an address. */
-    private static boolean wantsTls(Login login) throws CredentialsException {
-        boolean wants = login.tls().wanted();
-        for (String url : login.urls()) {
+    private static boolean wantsTls(Login settings) throws CredentialsException {
+        boolean wants = settings.tls().isRequested();
+        for (String url : settings.urls()) {
             wants |= ServerAddress.of(url).tls();
         }
         return wants;
     }
 
     /** Rejects TLS settings that the greetings show cannot work. */
-    private static void check(Login login, List<Greeting> heard) throws QueryFault, CredentialsException {
-        boolean offered =
-                heard.stream().map(Greeting::info).anyMatch(i -> i == null || i.isTLSRequired() || i.isTLSAvailable());
-        if (wantsTls(login) && !offered) {
-            throw QueryFault.tls("The login asks for TLS, but the server at " + place(heard)
+    private static void checkTlsRequirements(Login settings, List<Greeting> candidates)
+            throws QueryFault, CredentialsException {
+        boolean offered = candidates.stream()
+                .map(Greeting::info)
+                .anyMatch(i -> i == null || i.isTLSRequired() || i.isTLSAvailable());
+        if (wantsTls(settings) && !offered) {
+            throw QueryFault.tls("The login asks for TLS, but the server at " + formatUrls(candidates)
                     + " offers none. If the cluster is meant to have none, use nats:// and no TLS files.");
         }
-        if (login.tls().cert() == null && heard.stream().anyMatch(Greeting::verifies)) {
-            throw QueryFault.tls(
-                    "The server at " + place(heard) + " requires a client certificate. Pass --tlscert and --tlskey.");
+        if (settings.tls().cert() == null && candidates.stream().anyMatch(Greeting::requiresClientCertificate)) {
+            throw QueryFault.tls("The server at " + formatUrls(candidates)
+                    + " requires a client certificate. Pass --tlscert and --tlskey.");
         }
     }
 
-    private static Options.Builder options(Login login, List<Greeting> heard) throws CredentialsException {
-        List<String> greeted = heard.stream().map(Greeting::url).toList();
+    private static Options.Builder baseOptions(Login settings, List<Greeting> candidates) throws CredentialsException {
+        List<String> greeted = candidates.stream().map(Greeting::url).toList();
         var urls = new ArrayList<>(greeted);
-        login.urls().stream().filter(u -> !greeted.contains(u)).forEach(urls::add);
+        settings.urls().stream().filter(u -> !greeted.contains(u)).forEach(urls::add);
         var options = new Options.Builder()
                 .servers(urls.toArray(String[]::new))
                 .connectionName("stretchc")
-                .connectionTimeout(PATIENCE)
+                .connectionTimeout(CONNECT_TIMEOUT)
                 .maxReconnects(-1)
                 .reconnectWait(Duration.ofMillis(100))
                 .reconnectJitter(Duration.ofMillis(50))
                 .noRandomize()
                 .hostnameResolveMode(Options.HostnameResolveMode.HappyEyeballs)
-                .serverPool(new Servers(login, greeted))
-                .dataPortType(ServerPort.class.getName());
-        if (wantsTls(login)
-                || heard.stream().anyMatch(g -> g.info() != null && g.info().isTLSRequired())) {
-            options.sslContext(TlsSettings.context(login.tls()));
+                .serverPool(new GreetedServerPool(settings, greeted))
+                .dataPortType(HostVerifyingDataPort.class.getName());
+        if (wantsTls(settings)
+                || candidates.stream()
+                        .anyMatch(g -> g.info() != null && g.info().isTLSRequired())) {
+            options.sslContext(SslContexts.create(settings.tls()));
         }
-        if (login.tls().first()) {
+        if (settings.tls().first()) {
             options.tlsFirst();
         }
-        if (login.inboxPrefix() != null) {
-            options.inboxPrefix(login.inboxPrefix());
+        if (settings.inboxPrefix() != null) {
+            options.inboxPrefix(settings.inboxPrefix());
         }
-        authenticate(options, login.credentials());
+        authenticate(options, settings.credentials());
         return options;
     }
 
@@ -189,63 +202,69 @@ public final class Connector {
         } else if (credentials instanceof Credentials.Token token) {
             options.token(token.token().toCharArray());
         } else if (credentials instanceof Credentials.NkeySeed nkey) {
-            options.authHandler(new KeyLogin(KeyLogin.key(nkey.seed()), null));
+            options.authHandler(new NkeyAuthHandler(NkeyAuthHandler.parseSeed(nkey.seed()), null));
         } else if (credentials instanceof Credentials.UserJwt jwt) {
-            options.authHandler(new KeyLogin(jwt.seed() == null ? null : KeyLogin.key(jwt.seed()), jwt.jwt()))
+            options.authHandler(new NkeyAuthHandler(
+                            jwt.seed() == null ? null : NkeyAuthHandler.parseSeed(jwt.seed()), jwt.jwt()))
                     .maxControlLine(Options.DEFAULT_MAX_CONTROL_LINE + jwt.jwt().length());
         }
     }
 
-    private static QueryFault silent(Login login, List<Greeting> greetings) {
-        String reasons = greetings.stream().map(Greeting::silence).distinct().collect(Collectors.joining("; "));
+    private static QueryFault unreachableFailure(Login settings, List<Greeting> greetings) {
+        String reasons =
+                greetings.stream().map(Greeting::describeFailure).distinct().collect(Collectors.joining("; "));
         boolean mayBeWrongPort =
                 greetings.stream().anyMatch(g -> g.hangs() || g.failure() == Greeting.Failure.NOT_NATS);
         String advice = mayBeWrongPort
                 ? "Check that this is the client port: monitoring, routes and leaf nodes use other ports."
                 : "Check that the server runs and that this machine can reach it, or name another one with --server.";
-        return QueryFault.unreachable("No server can be reached at " + login.place() + ": "
+        return QueryFault.unreachable("No server can be reached at " + settings.displayUrls() + ": "
                 + (reasons.isEmpty() ? "no address" : reasons) + ". " + advice);
     }
 
-    private static QueryFault wrongCredentials(Login login, List<Greeting> heard) {
-        return QueryFault.login("The server at " + place(heard) + " refuses the credentials ("
-                + Messages.plain(login.credentials().toString()) + ").");
+    private static QueryFault wrongCredentialsFailure(Login settings, List<Greeting> candidates) {
+        return QueryFault.login("The server at " + formatUrls(candidates) + " refuses the credentials ("
+                + Messages.plain(settings.credentials().toString()) + ").");
     }
 
-    private static QueryFault slowAuthentication(List<Greeting> heard, Duration last) {
-        return QueryFault.unreachable(Messages.text("""
+    private static QueryFault slowAuthenticationFailure(List<Greeting> candidates, Duration lastDuration) {
+        return QueryFault.unreachable(
+                Messages.text("""
                 Authentication with the server at %s was too slow to tell whether the credentials are valid: %s attempts
                 failed, the last after %s ms. This machine or the server is probably overloaded. Run the command again,
-                or raise `authorization.timeout` on the servers.""", place(heard), AUTH_ATTEMPTS, last.toMillis()));
+                or raise `authorization.timeout` on the servers.""", formatUrls(candidates), AUTH_ATTEMPTS, lastDuration.toMillis()));
     }
 
-    private static QueryFault fault(Login login, List<Greeting> heard, @Nullable Throwable cause, Watch watch) {
-        String place = place(heard);
-        SSLException tls = watch.tls(cause);
+    private static QueryFault connectionFailure(
+            Login settings, List<Greeting> candidates, @Nullable Throwable cause, ConnectionErrorListener errors) {
+        String urls = formatUrls(candidates);
+        SSLException tls = errors.findTlsFailure(cause);
         if (tls != null) {
-            return QueryFault.tls("TLS with the server at " + place + " fails: " + tls(tls, login) + ".");
+            return QueryFault.tls(
+                    "TLS with the server at " + urls + " fails: " + describeTlsFailure(tls, settings) + ".");
         }
         return QueryFault.unreachable(
-                "The server at " + place + " answers, but accepts no connection" + watch.lastWords() + ".");
+                "The server at " + urls + " answers, but accepts no connection" + errors.describeLastError() + ".");
     }
 
-    private static String tls(SSLException e, Login login) {
+    private static String describeTlsFailure(SSLException e, Login settings) {
         if (e instanceof SSLPeerUnverifiedException other) {
             return String.valueOf(other.getMessage());
         }
-        for (Throwable t = e; t != null; t = t.getCause()) {
-            if (t instanceof CertPathValidatorException fault
-                    && (fault.getReason() == BasicReason.EXPIRED || fault.getReason() == BasicReason.NOT_YET_VALID)) {
-                return outdated(fault);
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertPathValidatorException failure
+                    && (failure.getReason() == BasicReason.EXPIRED
+                            || failure.getReason() == BasicReason.NOT_YET_VALID)) {
+                return describeValidity(failure);
             }
         }
         // The JDK reports trust failures and TLS alerts only in the text of its exceptions.
         String text = (e + " " + e.getCause()).toLowerCase(Locale.ROOT);
         if (text.contains("pkix") || text.contains("trust")) {
-            return login.tls().ca() == null
+            return settings.tls().ca() == null
                     ? "Java does not trust the authority of its certificate; name the authority with --tlsca"
                     : "its certificate was not issued by the authority in "
-                            + Messages.of(login.tls().ca());
+                            + Messages.of(settings.tls().ca());
         }
         if (text.contains("expired")
                 || text.contains("certificate_required")
@@ -258,7 +277,7 @@ public final class Connector {
     }
 
     /** Describes a certificate that has expired or is not valid yet. */
-    private static String outdated(CertPathValidatorException failure) {
+    private static String describeValidity(CertPathValidatorException failure) {
         String subject = failure.getIndex() > 0 ? "the certificate of its authority" : "its certificate";
         Optional<X509Certificate> certificate = findRejectedCertificate(failure);
         if (failure.getReason() == BasicReason.EXPIRED) {
@@ -282,8 +301,8 @@ public final class Connector {
         return Optional.empty();
     }
 
-    private static String place(List<Greeting> heard) {
-        return heard.stream()
+    private static String formatUrls(List<Greeting> candidates) {
+        return candidates.stream()
                 .map(g -> ServerAddress.shown(g.url()))
                 .distinct()
                 .limit(3)

@@ -46,22 +46,22 @@ public sealed interface Credentials {
 
     /** A JWT, and the seed of the nkey that it was issued to; a bearer token has no seed. */
     record UserJwt(String jwt, @Nullable String seed) implements Credentials {
-        private static final Duration SOON = Duration.ofDays(30);
+        private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
 
         /** Returns a warning if the JWT expires within 30 days. */
         public Optional<String> ending(Instant now) {
-            long end;
+            long expiry;
             try {
                 byte[] claims = Base64.getUrlDecoder().decode(jwt.replaceFirst("^[^.]*[.]?([^.]*).*$", "$1"));
-                end = JsonText.tree(new String(claims, StandardCharsets.UTF_8))
+                expiry = JsonText.tree(new String(claims, StandardCharsets.UTF_8))
                         .path("exp")
                         .asLong();
             } catch (IllegalArgumentException e) {
                 return Optional.empty(); // the server will reject a malformed JWT with its own message
             }
-            return end == 0 || end > now.plus(SOON).getEpochSecond()
+            return expiry == 0 || expiry > now.plus(EXPIRY_WARNING_PERIOD).getEpochSecond()
                     ? Optional.empty()
-                    : Optional.of("This login ends on " + Instant.ofEpochSecond(end)
+                    : Optional.of("This login ends on " + Instant.ofEpochSecond(expiry)
                             + ". Get new credentials before: without them, nobody can watch or repair the cluster.");
         }
 

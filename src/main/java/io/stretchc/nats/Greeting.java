@@ -24,18 +24,18 @@ import org.jspecify.annotations.Nullable;
  * reveal servers that reject our credentials, and servers behind one address that do not know each other.
  *
  * @param info null if no nats-server responded
- * @param verifies whether the server requires a client certificate
+ * @param requiresClientCertificate whether the server requires a client certificate
  * @param failure null if a nats-server responded
  */
 public record Greeting(
         String url,
         @Nullable ServerInfo info,
-        boolean verifies,
+        boolean requiresClientCertificate,
         @Nullable Failure failure) {
     /** The timeout for accepting the connection, and again for sending the greeting. */
-    static final Duration PATIENCE = Duration.ofSeconds(2);
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private static final int LONGEST = 64 * 1024;
+    private static final int MAX_LINE_BYTES = 64 * 1024;
     private static final String INFO = "INFO ";
 
     /** Why an address sent no greeting. */
@@ -58,43 +58,43 @@ public record Greeting(
         }
     }
 
-    static Greeting none(String url, Failure failure) {
+    static Greeting failed(String url, Failure failure) {
         return new Greeting(url, null, /* verifies= */ false, failure);
     }
 
     /** Describes the failure in a few words; empty if there is none. */
-    public String silence() {
+    public String describeFailure() {
         return failure == null ? "" : failure.description;
     }
 
     /** Connects to one of the IP addresses of a URL's host, and reads the greeting. */
-    static Greeting at(String url, InetAddress place) {
+    static Greeting fetch(String url, InetAddress address) {
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(place, ServerAddress.of(url).port()), (int) PATIENCE.toMillis());
-            return listen(url, socket);
+            socket.connect(new InetSocketAddress(address, ServerAddress.of(url).port()), (int) TIMEOUT.toMillis());
+            return receive(url, socket);
         } catch (SocketTimeoutException e) {
-            return none(url, Failure.TIMED_OUT);
+            return failed(url, Failure.TIMED_OUT);
         } catch (ConnectException e) {
-            return none(url, Failure.REFUSED);
+            return failed(url, Failure.REFUSED);
         } catch (NoRouteToHostException e) {
-            return none(url, Failure.NO_ROUTE);
+            return failed(url, Failure.NO_ROUTE);
         } catch (IOException | CredentialsException | IllegalArgumentException e) {
-            return none(url, Failure.BROKEN);
+            return failed(url, Failure.BROKEN);
         }
     }
 
-    private static Greeting listen(String url, Socket socket) throws IOException {
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+    private static Greeting receive(String url, Socket socket) throws IOException {
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         try {
-            return spoken(url, line(new BufferedInputStream(socket.getInputStream())));
+            return parse(url, readLine(new BufferedInputStream(socket.getInputStream())));
         } catch (SocketTimeoutException e) {
-            return none(url, Failure.NOTHING_SENT);
+            return failed(url, Failure.NOTHING_SENT);
         }
     }
 
-    private static Greeting spoken(String url, String line) {
+    private static Greeting parse(String url, String line) {
         if (!line.startsWith(INFO + "{")) {
-            return none(url, line.isEmpty() ? Failure.BROKEN : Failure.NOT_NATS);
+            return failed(url, line.isEmpty() ? Failure.BROKEN : Failure.NOT_NATS);
         }
         try {
             // The library's ServerInfo does not expose tls_verify.
@@ -103,17 +103,17 @@ public record Greeting(
                     .asBoolean();
             return new Greeting(url, new ServerInfo(line), requiresCertificate, null);
         } catch (IllegalArgumentException e) {
-            return none(url, Failure.NOT_NATS);
+            return failed(url, Failure.NOT_NATS);
         }
     }
 
     /** Reads the first line, or as much of it as arrives within the size limit. */
-    private static String line(InputStream in) throws IOException {
+    private static String readLine(InputStream in) throws IOException {
         var line = new ByteArrayOutputStream();
-        int b = in.read();
-        while (b >= 0 && b != '\n' && line.size() < LONGEST) {
-            line.write(b);
-            b = in.read();
+        int next = in.read();
+        while (next >= 0 && next != '\n' && line.size() < MAX_LINE_BYTES) {
+            line.write(next);
+            next = in.read();
         }
         return line.toString(StandardCharsets.UTF_8).strip();
     }
@@ -122,7 +122,10 @@ public record Greeting(
     public Optional<Doorkeeper> speaker() {
         return Optional.ofNullable(info)
                 .map(i -> new Doorkeeper(
-                        text(i.getServerId()), text(i.getServerName()), text(i.getCluster()), text(i.getVersion())));
+                        orEmpty(i.getServerId()),
+                        orEmpty(i.getServerName()),
+                        orEmpty(i.getCluster()),
+                        orEmpty(i.getVersion())));
     }
 
     /** Returns the URL without credentials. */
@@ -144,7 +147,7 @@ public record Greeting(
                         .toList();
     }
 
-    private static String text(@Nullable String value) {
+    private static String orEmpty(@Nullable String value) {
         return value == null ? "" : value;
     }
 }

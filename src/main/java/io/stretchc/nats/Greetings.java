@@ -17,74 +17,75 @@ import org.slf4j.LoggerFactory;
  */
 public final class Greetings {
     private static final Logger LOG = LoggerFactory.getLogger(Greetings.class);
-    private static final Duration LONGEST = Greeting.PATIENCE.multipliedBy(2);
+    private static final Duration TOTAL_TIMEOUT = Greeting.TIMEOUT.multipliedBy(2);
 
-    private static final Duration ALLOWANCE = Duration.ofMillis(200);
+    private static final Duration GRACE_PERIOD = Duration.ofMillis(200);
 
     /** The initial TCP retransmission timeout, after which a lost SYN is sent again. */
-    private static final Duration REPEATED = Duration.ofSeconds(1);
+    private static final Duration TCP_RETRANSMISSION_DELAY = Duration.ofSeconds(1);
 
-    private final long begun = System.nanoTime();
-    private final List<Greeting[]> heard = new ArrayList<>();
-    private int awaited;
+    private final long startNanos = System.nanoTime();
+    private final List<Greeting[]> results = new ArrayList<>();
+    private int pending;
     /** Nanoseconds from the start to the latest greeting; 0 until there is one. */
-    private long slowest;
+    private long slowestNanos;
 
     private Greetings(List<String> urls) {
-        awaited = urls.size();
-        urls.forEach(u -> heard.add(late(u, 1)));
+        pending = urls.size();
+        urls.forEach(u -> results.add(placeholders(u, 1)));
     }
 
     /** Starts collecting in the background. */
     public static Greetings at(List<String> urls) {
         var greetings = new Greetings(urls);
         for (int i = 0; i < urls.size(); i++) {
-            int at = i;
-            Threads.start("greet", () -> greetings.ask(at, urls.get(at)));
+            int urlIndex = i;
+            Threads.start("greet", () -> greetings.fetchAll(urlIndex, urls.get(urlIndex)));
         }
         return greetings;
     }
 
     /** Returns placeholders for addresses that have not responded yet. */
-    private static Greeting[] late(String url, int places) {
-        var late = new Greeting[places];
-        Arrays.fill(late, Greeting.none(url, Greeting.Failure.TIMED_OUT));
-        return late;
+    private static Greeting[] placeholders(String url, int addresses) {
+        var placeholders = new Greeting[addresses];
+        Arrays.fill(placeholders, Greeting.failed(url, Greeting.Failure.TIMED_OUT));
+        return placeholders;
     }
 
-    private void ask(int at, String url) {
-        InetAddress[] places;
+    private void fetchAll(int urlIndex, String url) {
+        InetAddress[] addresses;
         try {
-            places = InetAddress.getAllByName(ServerAddress.of(url).host());
+            addresses = InetAddress.getAllByName(ServerAddress.of(url).host());
         } catch (CredentialsException e) {
-            came(at, 0, Greeting.none(url, Greeting.Failure.INVALID_ADDRESS));
+            recordResult(urlIndex, 0, Greeting.failed(url, Greeting.Failure.INVALID_ADDRESS));
             return;
         } catch (UnknownHostException e) {
-            came(at, 0, Greeting.none(url, Greeting.Failure.UNKNOWN_HOST));
+            recordResult(urlIndex, 0, Greeting.failed(url, Greeting.Failure.UNKNOWN_HOST));
             return;
         }
         synchronized (this) {
-            heard.set(at, late(url, places.length));
-            awaited += places.length - 1;
+            results.set(urlIndex, placeholders(url, addresses.length));
+            pending += addresses.length - 1;
         }
-        for (int i = 0; i < places.length; i++) {
-            int place = i;
-            Threads.start("greet", () -> came(at, place, Greeting.at(url, places[place])));
+        for (int i = 0; i < addresses.length; i++) {
+            int addressIndex = i;
+            Threads.start(
+                    "greet", () -> recordResult(urlIndex, addressIndex, Greeting.fetch(url, addresses[addressIndex])));
         }
     }
 
-    private synchronized void came(int at, int place, Greeting greeting) {
+    private synchronized void recordResult(int urlIndex, int addressIndex, Greeting greeting) {
         // A URL that cannot be parsed may have a password in an unexpected position.
         String address = greeting.failure() == Greeting.Failure.INVALID_ADDRESS ? "an invalid URL" : greeting.place();
         LOG.debug(
                 "Greeting from {} after {} ms: {}",
                 address,
-                Duration.ofNanos(System.nanoTime() - begun).toMillis(),
-                greeting.info() == null ? greeting.silence() : "received");
-        heard.get(at)[place] = greeting;
-        awaited--;
+                Duration.ofNanos(System.nanoTime() - startNanos).toMillis(),
+                greeting.info() == null ? greeting.describeFailure() : "received");
+        results.get(urlIndex)[addressIndex] = greeting;
+        pending--;
         if (greeting.info() != null) {
-            slowest = System.nanoTime() - begun;
+            slowestNanos = System.nanoTime() - startNanos;
         }
         notifyAll();
     }
@@ -93,43 +94,44 @@ public final class Greetings {
      * Returns the results once a server has responded and the others have had about twice as long. The hosts of a lost
      * site do not even refuse connections, so waiting for all would take seconds.
      */
-    public List<Greeting> soon() {
-        return within(Duration.ZERO);
+    public List<Greeting> awaitPrompt() {
+        return awaitWithExtraTime(Duration.ZERO);
     }
 
-    /** Returns the results like {@link #soon}, but also waits for a server whose first packet was lost. */
+    /** Returns the results like {@link #awaitPrompt}, but also waits for a server whose first packet was lost. */
     public List<Greeting> repeated() {
-        return within(REPEATED);
+        return awaitWithExtraTime(TCP_RETRANSMISSION_DELAY);
     }
 
-    private List<Greeting> within(Duration more) {
-        List<Greeting> soon =
-                until(() -> slowest == 0 ? LONGEST.toNanos() : ALLOWANCE.toNanos() + 2 * slowest + more.toNanos());
-        return soon.stream()
+    private List<Greeting> awaitWithExtraTime(Duration extraTime) {
+        List<Greeting> collected = await(() -> slowestNanos == 0
+                ? TOTAL_TIMEOUT.toNanos()
+                : GRACE_PERIOD.toNanos() + 2 * slowestNanos + extraTime.toNanos());
+        return collected.stream()
                 .filter(g -> g.failure() != Greeting.Failure.TIMED_OUT)
                 .toList();
     }
 
     /** Waits for all results, or for a number of nanoseconds from the start, which can change meanwhile. */
-    private synchronized List<Greeting> until(LongSupplier time) {
-        while (awaited > 0) {
-            long end = begun + Math.min(time.getAsLong(), LONGEST.toNanos());
-            long left = Duration.ofNanos(end - System.nanoTime()).toMillis();
-            if (left <= 0) {
+    private synchronized List<Greeting> await(LongSupplier waitNanos) {
+        while (pending > 0) {
+            long end = startNanos + Math.min(waitNanos.getAsLong(), TOTAL_TIMEOUT.toNanos());
+            long remainingMillis = Duration.ofNanos(end - System.nanoTime()).toMillis();
+            if (remainingMillis <= 0) {
                 break;
             }
             try {
-                wait(left);
+                wait(remainingMillis);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 break;
             }
         }
-        return heard.stream().flatMap(Arrays::stream).toList();
+        return results.stream().flatMap(Arrays::stream).toList();
     }
 
     /** Waits for the result of every address. */
     public List<Greeting> all() {
-        return until(LONGEST::toNanos);
+        return await(TOTAL_TIMEOUT::toNanos);
     }
 }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /** The JetStream API of one account, with retries, because a cluster does not respond during elections. */
 public record JetStreams(Connection connection, String apiPrefix) {
     private static final Logger LOG = LoggerFactory.getLogger(JetStreams.class);
-    private static final Duration ANSWER = Duration.ofSeconds(4);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
     private static final long RETRY_PAUSE_MILLIS = 300;
     private static final int FIRST_SERVER_ERROR_STATUS = 500;
 
@@ -41,8 +41,8 @@ public record JetStreams(Connection connection, String apiPrefix) {
     }
 
     /** Returns the subject of an API request, such as {@code STREAM.INFO.ORDERS}, with the account's prefix. */
-    public String api(String rest) {
-        return apiPrefix + "." + rest;
+    public String api(String endpoint) {
+        return apiPrefix + "." + endpoint;
     }
 
     public JetStreamManagement manage() throws IOException {
@@ -55,7 +55,7 @@ public record JetStreams(Connection connection, String apiPrefix) {
     }
 
     private JetStreamOptions options() {
-        var options = JetStreamOptions.builder().requestTimeout(ANSWER);
+        var options = JetStreamOptions.builder().requestTimeout(REQUEST_TIMEOUT);
         return (apiPrefix.equals(Login.JETSTREAM) ? options : options.prefix(apiPrefix)).build();
     }
 
@@ -70,8 +70,8 @@ public record JetStreams(Connection connection, String apiPrefix) {
     }
 
     /** Requests the state of a stream; empty if it does not exist. */
-    public Optional<StreamInfo> stream(String name, Duration patience) throws QueryFault {
-        return retry("The stream " + Messages.of(name), patience, () -> {
+    public Optional<StreamInfo> stream(String name, Duration timeout) throws QueryFault {
+        return retry("The stream " + Messages.of(name), timeout, () -> {
             try {
                 return Optional.of(manage().getStreamInfo(name));
             } catch (JetStreamApiException e) {
@@ -85,42 +85,42 @@ public record JetStreams(Connection connection, String apiPrefix) {
 
     /** A call to the client library. */
     public interface Request<T> {
-        T make() throws IOException, JetStreamApiException;
+        T execute() throws IOException, JetStreamApiException;
     }
 
     /**
      * Repeats a request until it succeeds or the timeout expires. Client errors (4xx) and a missing JetStream fail at
      * once.
      *
-     * @param what the subject of error messages
+     * @param subject the subject of error messages
      */
-    public <T> T retry(String what, Duration patience, Request<T> request) throws QueryFault {
-        long end = System.nanoTime() + patience.toNanos();
+    public <T> T retry(String subject, Duration timeout, Request<T> request) throws QueryFault {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
-            String why;
+            String reason;
             try {
-                return request.make();
+                return request.execute();
             } catch (JetStreamApiException e) {
-                LOG.debug("{}: error {}/{}", what, e.getErrorCode(), e.getApiErrorCode());
-                why = Messages.plain(String.valueOf(e.getErrorDescription()));
+                LOG.debug("{}: error {}/{}", subject, e.getErrorCode(), e.getApiErrorCode());
+                reason = Messages.plain(String.valueOf(e.getErrorDescription()));
                 if (e.getErrorCode() < FIRST_SERVER_ERROR_STATUS
                         || e.getApiErrorCode() == ErrorCode.NOT_ENABLED_FOR_ACCOUNT.number()) {
                     throw QueryFault.lost(
-                            what + " was refused by the cluster: " + why + " (" + e.getApiErrorCode() + ").");
+                            subject + " was refused by the cluster: " + reason + " (" + e.getApiErrorCode() + ").");
                 }
             } catch (IOException | IllegalStateException e) {
-                LOG.debug("{}: no reply", what);
-                why = "there is no answer";
+                LOG.debug("{}: no reply", subject);
+                reason = "there is no answer";
             }
-            if (System.nanoTime() > end) {
-                throw QueryFault.lost(what + " is not available: " + why + ".");
+            if (System.nanoTime() > deadline) {
+                throw QueryFault.lost(subject + " is not available: " + reason + ".");
             }
-            pause(RETRY_PAUSE_MILLIS, () -> QueryFault.lost("Interrupted while asking the cluster."));
+            sleep(RETRY_PAUSE_MILLIS, () -> QueryFault.lost("Interrupted while asking the cluster."));
         }
     }
 
     /** Sleeps, and throws the supplied exception if interrupted. */
-    static <E extends Exception> void pause(long millis, Supplier<E> interrupted) throws E {
+    static <E extends Exception> void sleep(long millis, Supplier<E> interrupted) throws E {
         try {
             Thread.sleep(millis);
         } catch (InterruptedException e) {

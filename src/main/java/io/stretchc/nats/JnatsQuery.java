@@ -35,59 +35,63 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link ClusterQuery} on a NATS connection. */
-public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, Greetings greetings)
+public record JnatsQuery(Connection connection, ConnectionMonitor monitor, String apiPrefix, Greetings greetings)
         implements ClusterQuery {
     /** The prefix of the monitoring endpoints. Their replies can be large, and the requests are safe to repeat. */
-    private static final String TO_SERVERS = "$SYS.REQ.SERVER.";
+    private static final String MONITORING_PREFIX = "$SYS.REQ.SERVER.";
 
     /** All versions compress monitoring replies on request; a list of streams shrinks to a tenth (2.9 to 2.15). */
-    private static final Headers COMPRESSED = new Headers().put("Accept-Encoding", "gzip");
+    private static final Headers GZIP_HEADERS = new Headers().put("Accept-Encoding", "gzip");
 
-    private static final long SLICE = Duration.ofMillis(100).toNanos();
+    private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
     /** Effectively disables the library's fixed request timeout, because ours restarts while a large reply arrives. */
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration LIBRARY_TIMEOUT = Duration.ofHours(1);
 
-    public static JnatsQuery connect(Login login) throws QueryFault {
-        return connect(login, Greetings.at(login.urls()));
+    public static JnatsQuery connect(Login settings) throws QueryFault {
+        return connect(settings, Greetings.at(settings.urls()));
     }
 
     /** Connects, reusing greetings that were already collected for the same addresses. */
-    public static JnatsQuery connect(Login login, Greetings greetings) throws QueryFault {
-        return connect(login, greetings, UnaryOperator.identity());
+    public static JnatsQuery connect(Login settings, Greetings greetings) throws QueryFault {
+        return connect(settings, greetings, UnaryOperator.identity());
     }
 
     /** Connects so that the connection's subscriptions do not receive its own messages. */
-    static JnatsQuery connectWithoutEcho(Login login, Greetings greetings) throws QueryFault {
-        return connect(login, greetings, Options.Builder::noEcho);
+    static JnatsQuery connectWithoutEcho(Login settings, Greetings greetings) throws QueryFault {
+        return connect(settings, greetings, Options.Builder::noEcho);
     }
 
-    private static JnatsQuery connect(Login login, Greetings greetings, UnaryOperator<Options.Builder> more)
+    private static JnatsQuery connect(Login settings, Greetings greetings, UnaryOperator<Options.Builder> customizer)
             throws QueryFault {
-        var pulse = new Pulse();
+        var monitor = new ConnectionMonitor();
         Connection connection = Connector.connect(
-                login,
+                settings,
                 greetings,
-                o -> more.apply(o).pingInterval(Pulse.PING).maxPingsOut(0).statisticsCollector(pulse));
-        pulse.watch(connection);
-        return new JnatsQuery(connection, pulse, login.apiPrefix(), greetings);
+                o -> customizer
+                        .apply(o)
+                        .pingInterval(ConnectionMonitor.PING_INTERVAL)
+                        .maxPingsOut(0)
+                        .statisticsCollector(monitor));
+        monitor.start(connection);
+        return new JnatsQuery(connection, monitor, settings.apiPrefix(), greetings);
     }
 
     /**
      * Connects to the system account. If the credentials are rejected, the message says where they came from and how to
      * pass others.
      */
-    public static JnatsQuery system(Logins logins, Greetings greetings) throws QueryFault {
+    public static JnatsQuery system(Logins clusterSettings, Greetings greetings) throws QueryFault {
         try {
-            return connect(logins.system(), greetings);
+            return connect(clusterSettings.system(), greetings);
         } catch (QueryFault e) {
             if (e.reason() != QueryFault.Reason.LOGIN) {
                 throw e;
             }
-            String other = logins.system().credentials() instanceof Credentials.None
+            String remedy = clusterSettings.system().credentials() instanceof Credentials.None
                     ? " Pass a login with"
-                    : " The login is that of " + logins.origin() + ": check it, or pass another one with";
+                    : " The login is that of " + clusterSettings.origin() + ": check it, or pass another one with";
             throw new QueryFault(
-                    e.reason(), e.getMessage() + other + " --context, --creds, --nkey, or --user and --password-env.");
+                    e.reason(), e.getMessage() + remedy + " --context, --creds, --nkey, or --user and --password-env.");
         }
     }
 
@@ -104,37 +108,42 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
 
     @Override
     public List<String> askAll(
-            String subject, String payload, Duration quiet, Duration deadline, Predicate<String> alone)
+            String subject, String payload, Duration quiet, Duration deadline, Predicate<String> isLastReply)
             throws QueryFault {
-        int breaks = pulse.breaks();
-        List<String> answers = collect(subject, payload, quiet, deadline, alone);
-        boolean lost = answers.isEmpty() && pulse.breaks() != breaks; // the connection was replaced meanwhile
-        return lost && subject.startsWith(TO_SERVERS) ? collect(subject, payload, quiet, deadline, alone) : answers;
+        int reconnects = monitor.reconnects();
+        List<String> answers = collectReplies(subject, payload, quiet, deadline, isLastReply);
+        boolean lost = answers.isEmpty() && monitor.reconnects() != reconnects; // the connection was replaced meanwhile
+        return lost && subject.startsWith(MONITORING_PREFIX)
+                ? collectReplies(subject, payload, quiet, deadline, isLastReply)
+                : answers;
     }
 
-    private List<String> collect(
-            String subject, String payload, Duration quiet, Duration deadline, Predicate<String> alone)
+    private List<String> collectReplies(
+            String subject, String payload, Duration quiet, Duration deadline, Predicate<String> isLastReply)
             throws QueryFault {
-        RequestLog log = RequestLog.start(subject(subject), payload);
-        long begin = System.nanoTime();
-        long end = begin + deadline.toNanos();
-        return alive(() -> {
+        RequestLog log = RequestLog.start(withApiPrefix(subject), payload);
+        long start = System.nanoTime();
+        long end = start + deadline.toNanos();
+        return translateFailures(() -> {
             String inbox = connection.createInbox();
             Subscription replies = connection.subscribe(inbox);
-            var all = new ArrayList<String>();
+            var texts = new ArrayList<String>();
             try {
-                connection.publish(subject(subject), inbox, headers(subject), payload.getBytes(StandardCharsets.UTF_8));
+                connection.publish(
+                        withApiPrefix(subject), inbox, headersFor(subject), payload.getBytes(StandardCharsets.UTF_8));
                 Message message = replies.nextMessage(deadline);
                 while (message != null
                         && !message.isStatusMessage()) { // a status message means that there are no responders
-                    String answer = text(message);
-                    all.add(answer);
+                    String answer = decodePayload(message);
+                    texts.add(answer);
                     long now = System.nanoTime();
-                    long left = Math.min(Math.max(quiet.toNanos(), now - begin), end - now);
-                    message = left <= 0 || alone.test(answer) ? null : replies.nextMessage(Duration.ofNanos(left));
+                    long remainingNanos = Math.min(Math.max(quiet.toNanos(), now - start), end - now);
+                    message = remainingNanos <= 0 || isLastReply.test(answer)
+                            ? null
+                            : replies.nextMessage(Duration.ofNanos(remainingNanos));
                 }
-                log.finish(all);
-                return all;
+                log.finish(texts);
+                return texts;
             } finally {
                 if (replies.isActive()) {
                     replies.unsubscribe();
@@ -144,13 +153,13 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
     }
 
     /** An operation on the connection. */
-    private interface Work<T> {
-        T make() throws InterruptedException, IOException;
+    private interface Operation<T> {
+        T run() throws InterruptedException, IOException;
     }
 
-    private static <T> T alive(Work<T> work) throws QueryFault {
+    private static <T> T translateFailures(Operation<T> operation) throws QueryFault {
         try {
-            return work.make();
+            return operation.run();
         } catch (InterruptedException e) {
             throw Threads.interrupted(QueryFault.lost("Interrupted while asking the cluster."));
         } catch (IllegalStateException | IOException e) {
@@ -165,10 +174,10 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
 
     /** Keeps waiting while any large reply makes progress, because this one may be queued behind it. */
     @Override
-    public Reply ask(String subject, String payload, Duration deadline, BooleanSupplier futile) throws QueryFault {
-        RequestLog log = RequestLog.start(subject(subject), payload);
+    public Reply ask(String subject, String payload, Duration deadline, BooleanSupplier isFutile) throws QueryFault {
+        RequestLog log = RequestLog.start(withApiPrefix(subject), payload);
         try {
-            Reply reply = request(subject, payload, deadline, futile);
+            Reply reply = request(subject, payload, deadline, isFutile);
             log.finish(reply);
             return reply;
         } catch (QueryFault e) {
@@ -177,25 +186,32 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
         }
     }
 
-    private Reply request(String subject, String payload, Duration deadline, BooleanSupplier futile) throws QueryFault {
-        int breaks = pulse.breaks();
-        long begin = System.nanoTime();
-        return alive(() -> {
+    private Reply request(String subject, String payload, Duration deadline, BooleanSupplier isFutile)
+            throws QueryFault {
+        int reconnects = monitor.reconnects();
+        long start = System.nanoTime();
+        return translateFailures(() -> {
             CompletableFuture<Message> answer = connection.requestWithTimeout(
-                    subject(subject), headers(subject), payload.getBytes(StandardCharsets.UTF_8), LONGEST);
+                    withApiPrefix(subject),
+                    headersFor(subject),
+                    payload.getBytes(StandardCharsets.UTF_8),
+                    LIBRARY_TIMEOUT);
             while (true) {
-                long left = Math.max(begin, pulse.progress()) + deadline.toNanos() - System.nanoTime();
+                long remainingNanos =
+                        Math.max(start, monitor.lastProgressAt()) + deadline.toNanos() - System.nanoTime();
                 try {
-                    Message message = answer.get(Math.min(left, SLICE), TimeUnit.NANOSECONDS);
-                    return message.isStatusMessage() ? new Reply.NobodyThere() : new Reply.Answer(text(message));
+                    Message message = answer.get(Math.min(remainingNanos, POLL_NANOS), TimeUnit.NANOSECONDS);
+                    return message.isStatusMessage()
+                            ? new Reply.NobodyThere()
+                            : new Reply.Answer(decodePayload(message));
                 } catch (CancellationException | ExecutionException e) {
                     return new Reply.NobodyThere(); // the library cancels a request without responders
                 } catch (TimeoutException e) {
                     if (connection.getStatus() == Connection.Status.CLOSED) {
                         throw new IOException("closed", e);
                     }
-                    boolean lost = subject.startsWith(TO_SERVERS) && pulse.breaks() != breaks;
-                    if (lost || left <= 0 || futile.getAsBoolean()) {
+                    boolean lost = subject.startsWith(MONITORING_PREFIX) && monitor.reconnects() != reconnects;
+                    if (lost || remainingNanos <= 0 || isFutile.getAsBoolean()) {
                         answer.cancel(false);
                         return lost ? new Reply.Lost() : new Reply.TimedOut();
                     }
@@ -205,35 +221,36 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
     }
 
     @Override
-    public Ongoing keepAsking(String subject, Duration every, Consumer<String> answers) throws QueryFault {
+    public Ongoing keepAsking(String subject, Duration interval, Consumer<String> answers) throws QueryFault {
         String inbox = connection.createInbox();
-        Ongoing listening = listen(inbox, m -> {
+        Ongoing subscription = subscribe(inbox, m -> {
             if (!m.isStatusMessage()) {
-                answers.accept(text(m));
+                answers.accept(decodePayload(m));
             }
         });
         ScheduledExecutorService timer = Threads.timers("keep asking", 1);
         // Publishing on a closed connection throws, which ends the schedule.
-        Runnable ask = () -> connection.publish(subject(subject), inbox, new byte[0]);
-        Future<?> asking = timer.scheduleWithFixedDelay(ask, 0, every.toMillis(), TimeUnit.MILLISECONDS);
+        Runnable ask = () -> connection.publish(withApiPrefix(subject), inbox, new byte[0]);
+        Future<?> schedule = timer.scheduleWithFixedDelay(ask, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
         return () -> {
-            asking.cancel(true);
+            schedule.cancel(true);
             timer.shutdownNow();
-            listening.close();
+            subscription.close();
         };
     }
 
     @Override
     public Ongoing answer(String subject, String text) throws QueryFault {
-        return listen(subject, m -> {
+        return subscribe(subject, m -> {
             if (m.getReplyTo() != null) {
                 connection.publish(m.getReplyTo(), text.getBytes(StandardCharsets.UTF_8));
             }
         });
     }
 
-    private Ongoing listen(String subject, MessageHandler handler) throws QueryFault {
-        Dispatcher dispatcher = alive(() -> connection.createDispatcher(handler).subscribe(subject));
+    private Ongoing subscribe(String subject, MessageHandler handler) throws QueryFault {
+        Dispatcher dispatcher =
+                translateFailures(() -> connection.createDispatcher(handler).subscribe(subject));
         return () -> {
             if (dispatcher.isActive() && connection.getStatus() != Connection.Status.CLOSED) {
                 connection.closeDispatcher(dispatcher);
@@ -243,7 +260,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
 
     @Override
     public void pause(Duration time) throws QueryFault {
-        alive(() -> {
+        translateFailures(() -> {
             Thread.sleep(time.toMillis());
             return true;
         });
@@ -258,7 +275,7 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
 
     @Override
     public boolean switchServer() throws QueryFault {
-        return alive(() -> {
+        return translateFailures(() -> {
             String before = serverId();
             connection.forceReconnect();
             return !serverId().equals(before);
@@ -271,17 +288,17 @@ public record JnatsQuery(Connection connection, Pulse pulse, String apiPrefix, G
     }
 
     /** Applies the account's JetStream API prefix. */
-    private String subject(String subject) {
+    private String withApiPrefix(String subject) {
         return subject.startsWith(Login.JETSTREAM + ".")
                 ? apiPrefix + subject.substring(Login.JETSTREAM.length())
                 : subject;
     }
 
-    private static @Nullable Headers headers(String subject) {
-        return subject.startsWith(TO_SERVERS) ? COMPRESSED : null;
+    private static @Nullable Headers headersFor(String subject) {
+        return subject.startsWith(MONITORING_PREFIX) ? GZIP_HEADERS : null;
     }
 
-    private static String text(Message message) {
+    private static String decodePayload(Message message) {
         byte[] data = message.getData();
         if (message.hasHeaders() && "gzip".equals(message.getHeaders().getLast("Content-Encoding"))) {
             try (var unpacked = new GZIPInputStream(new ByteArrayInputStream(data))) {

@@ -31,93 +31,95 @@ import org.jspecify.annotations.Nullable;
  * because the server waits only 2 to 5 s. Chunks of a restore are pipelined; the server processes them in order.
  */
 public record JnatsTransfer(Connection connection, String apiPrefix) implements Transfer {
-    private static final Duration ANSWER = Duration.ofSeconds(30);
-    private static final Duration LISTENING = Duration.ofSeconds(4);
-    private static final long LOOK_MILLIS = 20;
-    private static final int LARGEST_PIECE = 128 * 1024;
-    private static final int AHEAD = 8;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration RESPONDER_TIMEOUT = Duration.ofSeconds(4);
+    private static final long RETRY_MILLIS = 20;
+    private static final int MAX_CHUNK_BYTES = 128 * 1024;
+    private static final int MAX_CHUNKS_IN_FLIGHT = 8;
     /** Servers from 2.9.10 to 2.12.8 keep this many bytes in flight, whatever the request says. */
-    private static final int USUAL_WINDOW = 8 << 20;
+    private static final int DEFAULT_WINDOW_BYTES = 8 << 20;
 
-    private static final long SLACK = 4L << 20;
-    private static final int DONE = 204;
-    private static final byte[] NOTHING = new byte[0];
+    private static final long WINDOW_HEADROOM_BYTES = 4L << 20;
+    private static final int STATUS_END_OF_STREAM = 204;
+    private static final byte[] EMPTY_PAYLOAD = new byte[0];
 
     /** Connects, reusing greetings that were already collected for the same addresses. */
-    public static JnatsTransfer connect(Login login, Greetings greetings) throws QueryFault {
-        return new JnatsTransfer(Connector.connect(login, greetings, more -> more), login.apiPrefix());
+    public static JnatsTransfer connect(Login settings, Greetings greetings) throws QueryFault {
+        return new JnatsTransfer(Connector.connect(settings, greetings, more -> more), settings.apiPrefix());
     }
 
     @Override
-    public String snapshot(String stream, Scope scope, int chunk, int window, Duration quiet, Sink sink)
+    public String snapshot(String stream, Scope scope, int chunkBytes, int window, Duration quiet, Sink sink)
             throws TransferException, IOException {
         String inbox = connection.createInbox();
-        Subscription pieces = connection.subscribe(inbox);
+        Subscription subscription = connection.subscribe(inbox);
         try {
-            pieces.setPendingLimits(-1, Math.max(window, USUAL_WINDOW) + SLACK);
+            subscription.setPendingLimits(-1, Math.max(window, DEFAULT_WINDOW_BYTES) + WINDOW_HEADROOM_BYTES);
             String request = JsonText.line(JsonNodeFactory.instance
                     .objectNode()
                     .put("deliver_subject", inbox)
-                    .put("chunk_size", chunk)
+                    .put("chunk_size", chunkBytes)
                     .put("window_size", window)
                     .put("no_consumers", scope == Scope.MESSAGES_ONLY));
-            String answer = JetStreams.text(ask(apiPrefix + ".STREAM.SNAPSHOT." + stream, request, ANSWER));
-            refused(answer);
+            String response =
+                    JetStreams.text(request(apiPrefix + ".STREAM.SNAPSHOT." + stream, request, REQUEST_TIMEOUT));
+            throwIfError(response);
             while (true) {
-                Message piece = pieces.nextMessage(quiet);
-                if (piece == null) {
+                Message message = subscription.nextMessage(quiet);
+                if (message == null) {
                     throw TransferException.retryable("no data came for " + quiet.toSeconds() + " s");
                 }
-                if (piece.isStatusMessage() || piece.getData().length == 0) {
-                    Status status = piece.getStatus();
-                    if (piece.isStatusMessage() && status.getCode() != DONE) {
-                        String why = status.getCode() + " " + Messages.plain(String.valueOf(status.getMessage()));
-                        throw TransferException.retryable("the server ended the transfer: " + why);
+                if (message.isStatusMessage() || message.getData().length == 0) {
+                    Status status = message.getStatus();
+                    if (message.isStatusMessage() && status.getCode() != STATUS_END_OF_STREAM) {
+                        String reason = status.getCode() + " " + Messages.plain(String.valueOf(status.getMessage()));
+                        throw TransferException.retryable("the server ended the transfer: " + reason);
                     }
-                    return answer;
+                    return response;
                 }
-                if (piece.getReplyTo() != null) {
-                    connection.publish(piece.getReplyTo(), NOTHING);
+                if (message.getReplyTo() != null) {
+                    connection.publish(message.getReplyTo(), EMPTY_PAYLOAD);
                 }
-                sink.more(piece.getData());
+                sink.more(message.getData());
             }
         } catch (InterruptedException e) {
-            throw interrupted();
+            throw interruptedException();
         } catch (IllegalStateException e) {
             throw TransferException.retryable("the connection broke");
         } finally {
-            if (pieces.isActive()) {
-                pieces.unsubscribe();
+            if (subscription.isActive()) {
+                subscription.unsubscribe();
             }
         }
     }
 
     @Override
-    public String restore(String stream, String request, Duration patience, Source source)
+    public String restore(String stream, String request, Duration timeout, Source source)
             throws TransferException, IOException {
         try {
-            String answer = JetStreams.text(ask(apiPrefix + ".STREAM.RESTORE." + stream, request, ANSWER));
-            refused(answer);
-            String subject = subject(answer);
-            long most = connection.getMaxPayload();
-            int piece = most <= 0 ? LARGEST_PIECE : (int) Math.min(LARGEST_PIECE, most);
-            var sent = new ArrayDeque<CompletableFuture<Message>>();
-            byte[] next = source.more(piece);
+            String response =
+                    JetStreams.text(request(apiPrefix + ".STREAM.RESTORE." + stream, request, REQUEST_TIMEOUT));
+            throwIfError(response);
+            String subject = parseDeliverSubject(response);
+            long maxPayload = connection.getMaxPayload();
+            int chunkBytes = maxPayload <= 0 ? MAX_CHUNK_BYTES : (int) Math.min(MAX_CHUNK_BYTES, maxPayload);
+            var inFlight = new ArrayDeque<CompletableFuture<Message>>();
+            byte[] next = source.more(chunkBytes);
             if (next.length > 0) {
-                first(subject, next);
-                next = source.more(piece);
+                sendFirstChunk(subject, next);
+                next = source.more(chunkBytes);
             }
             while (next.length > 0) {
-                sent.add(connection.requestWithTimeout(subject, next, ANSWER));
-                if (sent.size() >= AHEAD) {
-                    taken(sent.remove());
+                inFlight.add(connection.requestWithTimeout(subject, next, REQUEST_TIMEOUT));
+                if (inFlight.size() >= MAX_CHUNKS_IN_FLIGHT) {
+                    awaitChunkAck(inFlight.remove());
                 }
-                next = source.more(piece);
+                next = source.more(chunkBytes);
             }
-            while (!sent.isEmpty()) {
-                taken(sent.remove());
+            while (!inFlight.isEmpty()) {
+                awaitChunkAck(inFlight.remove());
             }
-            return JetStreams.text(ask(subject, "", patience));
+            return JetStreams.text(request(subject, "", timeout));
         } catch (IllegalStateException e) {
             throw TransferException.retryable("the connection broke");
         }
@@ -128,50 +130,50 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
      * of the subscription for the chunks (seen on a busy 2.12.15 cluster, where {@code nats stream restore} gives up).
      * The restoring server waits for 5 s.
      */
-    private void first(String subject, byte[] piece) throws TransferException {
-        long end = System.nanoTime() + LISTENING.toNanos();
+    private void sendFirstChunk(String subject, byte[] chunk) throws TransferException {
+        long end = System.nanoTime() + RESPONDER_TIMEOUT.toNanos();
         while (true) {
-            Message answer = answer(connection.requestWithTimeout(subject, piece, ANSWER), ANSWER);
-            if (answer != null) {
-                refused(JetStreams.text(answer));
+            Message response =
+                    awaitReplyOrNull(connection.requestWithTimeout(subject, chunk, REQUEST_TIMEOUT), REQUEST_TIMEOUT);
+            if (response != null) {
+                throwIfError(JetStreams.text(response));
                 return;
             }
             if (System.nanoTime() > end) {
-                throw nobody();
+                throw noRespondersException();
             }
-            JetStreams.pause(LOOK_MILLIS, JnatsTransfer::interrupted);
+            JetStreams.sleep(RETRY_MILLIS, JnatsTransfer::interruptedException);
         }
     }
 
     /** Awaits the reply to a chunk, which is empty on success and otherwise contains an error. */
-    private static void taken(CompletableFuture<Message> piece) throws TransferException {
-        String answer = JetStreams.text(await(piece, ANSWER));
-        if (!answer.isEmpty()) {
-            refused(answer);
+    private static void awaitChunkAck(CompletableFuture<Message> reply) throws TransferException {
+        String response = JetStreams.text(awaitReply(reply, REQUEST_TIMEOUT));
+        if (!response.isEmpty()) {
+            throwIfError(response);
         }
     }
 
-    private static void refused(String response) throws TransferException {
+    private static void throwIfError(String response) throws TransferException {
         Optional<JetStreamApiError> error = JetStreamApiError.parse(response);
         if (error.isPresent()) {
             throw TransferException.of(error.get());
         }
     }
 
-    private static String subject(String answer) throws TransferException {
-        String subject = JsonText.tree(answer).path("deliver_subject").asText();
+    private static String parseDeliverSubject(String response) throws TransferException {
+        String subject = JsonText.tree(response).path("deliver_subject").asText();
         if (subject.isEmpty()) {
             throw TransferException.permanent("the server did not say where to send the archive");
         }
         return subject;
     }
 
-    private Message ask(String subject, String payload, Duration patience) throws TransferException {
+    private Message request(String subject, String payload, Duration timeout) throws TransferException {
         RequestLog log = RequestLog.start(subject, payload);
         try {
-            Message reply = await(
-                    connection.requestWithTimeout(subject, payload.getBytes(StandardCharsets.UTF_8), patience),
-                    patience);
+            Message reply = awaitReply(
+                    connection.requestWithTimeout(subject, payload.getBytes(StandardCharsets.UTF_8), timeout), timeout);
             log.finish(new ClusterQuery.Reply.Answer(JetStreams.text(reply)));
             return reply;
         } catch (TransferException e) {
@@ -180,10 +182,10 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         }
     }
 
-    private static Message await(CompletableFuture<Message> reply, Duration patience) throws TransferException {
-        Message message = answer(reply, patience);
+    private static Message awaitReply(CompletableFuture<Message> reply, Duration timeout) throws TransferException {
+        Message message = awaitReplyOrNull(reply, timeout);
         if (message == null) {
-            throw nobody();
+            throw noRespondersException();
         }
         return message;
     }
@@ -192,27 +194,27 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
      * Awaits a reply. Returns null if there are no responders, which the library signals by cancelling the request well
      * before its timeout.
      */
-    private static @Nullable Message answer(CompletableFuture<Message> reply, Duration patience)
+    private static @Nullable Message awaitReplyOrNull(CompletableFuture<Message> reply, Duration timeout)
             throws TransferException {
-        long begun = System.nanoTime();
+        long start = System.nanoTime();
         try {
-            Message message = reply.get(patience.toMillis() + 1000, TimeUnit.MILLISECONDS);
+            Message message = reply.get(timeout.toMillis() + 1000, TimeUnit.MILLISECONDS);
             return message.isStatusMessage() ? null : message;
         } catch (InterruptedException e) {
-            throw interrupted();
+            throw interruptedException();
         } catch (CancellationException | ExecutionException | TimeoutException e) {
-            if (e instanceof CancellationException && System.nanoTime() - begun < patience.toNanos() / 2) {
+            if (e instanceof CancellationException && System.nanoTime() - start < timeout.toNanos() / 2) {
                 return null;
             }
-            throw TransferException.retryable("no answer within " + patience.toSeconds() + " s");
+            throw TransferException.retryable("no answer within " + timeout.toSeconds() + " s");
         }
     }
 
-    private static TransferException nobody() {
+    private static TransferException noRespondersException() {
         return TransferException.retryable("no server listens for the archive any more");
     }
 
-    private static TransferException interrupted() {
+    private static TransferException interruptedException() {
         return Threads.interrupted(TransferException.permanent("it was interrupted"));
     }
 

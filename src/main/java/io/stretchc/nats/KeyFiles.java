@@ -16,19 +16,20 @@ public final class KeyFiles {
 
     private KeyFiles() {}
 
-    static Credentials creds(String text, String path) throws CredentialsException {
+    static Credentials parseCreds(String text, String path) throws CredentialsException {
         Matcher jwt = JWT.matcher(text);
         Matcher seed = SEED.matcher(text);
         if (!jwt.find()) {
-            throw TextFile.unreadable("creds file", path, "it holds no NATS USER JWT block");
+            throw CredentialFile.unreadable("creds file", path, "it holds no NATS USER JWT block");
         }
         return new Credentials.UserJwt(jwt.group(1), seed.find() ? seed.group() : null);
     }
 
-    static Credentials nkey(String text, String path) throws CredentialsException {
+    static Credentials parseNkey(String text, String path) throws CredentialsException {
         Matcher seed = SEED.matcher(text);
         if (!seed.find()) {
-            throw TextFile.unreadable("nkey file", path, "it holds no seed of a user; such a seed begins with SU");
+            throw CredentialFile.unreadable(
+                    "nkey file", path, "it holds no seed of a user; such a seed begins with SU");
         }
         return new Credentials.NkeySeed(seed.group());
     }
@@ -50,9 +51,10 @@ public final class KeyFiles {
 
     /** Reads a password from the first line of a file. */
     public static String password(String path) throws CredentialsException {
-        String line = TextFile.read("password file", path).lines().findFirst().orElse("");
+        String line =
+                CredentialFile.read("password file", path).lines().findFirst().orElse("");
         if (line.isEmpty()) {
-            throw TextFile.unreadable("password file", path, "its first line is empty");
+            throw CredentialFile.unreadable("password file", path, "its first line is empty");
         }
         return line;
     }

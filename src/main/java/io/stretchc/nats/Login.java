@@ -26,14 +26,14 @@ public record Login(
      * that they also apply to servers that the cluster announces. URLs with differing credentials keep them.
      */
     public Login {
-        List<Credentials> inside = urls.stream()
-                .map(ServerAddress::login)
+        List<Credentials> urlCredentials = urls.stream()
+                .map(ServerAddress::parseCredentials)
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
-        if (inside.size() == 1) {
-            urls = urls.stream().map(ServerAddress::bare).toList();
-            credentials = credentials instanceof Credentials.UserJwt ? credentials : inside.get(0);
+        if (urlCredentials.size() == 1) {
+            urls = urls.stream().map(ServerAddress::withoutCredentials).toList();
+            credentials = credentials instanceof Credentials.UserJwt ? credentials : urlCredentials.get(0);
         }
         urls = List.copyOf(urls);
     }
@@ -55,26 +55,26 @@ public record Login(
                 .toList();
     }
 
-    public Login at(List<String> others) {
-        return new Login(others, credentials, tls, inboxPrefix, apiPrefix);
+    public Login at(List<String> replacement) {
+        return new Login(replacement, credentials, tls, inboxPrefix, apiPrefix);
     }
 
-    public Login with(Credentials others) {
-        return new Login(urls, others, tls, inboxPrefix, apiPrefix);
+    public Login with(Credentials replacement) {
+        return new Login(urls, replacement, tls, inboxPrefix, apiPrefix);
     }
 
-    public Login with(TlsFiles others) {
-        return new Login(urls, credentials, others, inboxPrefix, apiPrefix);
+    public Login with(TlsFiles replacement) {
+        return new Login(urls, credentials, replacement, inboxPrefix, apiPrefix);
     }
 
     /** Returns the URLs without credentials, for messages. */
-    public String place() {
+    public String displayUrls() {
         return String.join(", ", urls.stream().map(ServerAddress::shown).toList());
     }
 
     /** Hides secrets, which must not appear in a log. */
     @Override
     public String toString() {
-        return "Login[" + place() + ", " + credentials + "]";
+        return "Login[" + displayUrls() + ", " + credentials + "]";
     }
 }

@@ -36,10 +36,10 @@ final class Pem {
     }
 
     /** Parses all certificates of a file, in order. */
-    static List<Certificate> certificates(String text) throws GeneralSecurityException {
+    static List<Certificate> parseCertificates(String text) throws GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         var all = new ArrayList<Certificate>();
-        for (PemObject block : blocks(text)) {
+        for (PemObject block : parseBlocks(text)) {
             if (block.getType().endsWith("CERTIFICATE")) {
                 all.add(factory.generateCertificate(new ByteArrayInputStream(block.getContent())));
             }
@@ -51,8 +51,8 @@ final class Pem {
     }
 
     /** Parses the private key of a file, which may also contain certificates and curve parameters. */
-    static PrivateKey key(String text) throws GeneralSecurityException {
-        PemObject block = blocks(text).stream()
+    static PrivateKey parsePrivateKey(String text) throws GeneralSecurityException {
+        PemObject block = parseBlocks(text).stream()
                 .filter(b -> b.getType().endsWith("PRIVATE KEY"))
                 .findFirst()
                 .orElseThrow(() -> new InvalidPemException("it holds no private key"));
@@ -60,11 +60,11 @@ final class Pem {
             throw new InvalidPemException("the key is encrypted; save it without a passphrase");
         }
         try {
-            PrivateKeyInfo key = info(block.getType(), block.getContent());
+            PrivateKeyInfo key = toPkcs8(block.getType(), block.getContent());
             ASN1ObjectIdentifier type = key.getPrivateKeyAlgorithm().getAlgorithm();
-            boolean curve =
+            boolean isEllipticCurve =
                     type.equals(X9ObjectIdentifiers.id_ecPublicKey); // Java finds the other algorithms by their OID
-            return KeyFactory.getInstance(curve ? "EC" : type.getId())
+            return KeyFactory.getInstance(isEllipticCurve ? "EC" : type.getId())
                     .generatePrivate(new PKCS8EncodedKeySpec(key.getEncoded()));
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
             throw new InvalidPemException("its key is cut off, or of a type that Java does not support", e);
@@ -72,7 +72,7 @@ final class Pem {
     }
 
     /** Converts a key to PKCS#8, the only format that Java reads. */
-    private static PrivateKeyInfo info(String type, byte[] key) throws IOException {
+    private static PrivateKeyInfo toPkcs8(String type, byte[] key) throws IOException {
         return switch (type) {
             case "RSA PRIVATE KEY" ->
                 new PrivateKeyInfo(new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE), key);
@@ -86,7 +86,7 @@ final class Pem {
         };
     }
 
-    private static List<PemObject> blocks(String text) throws GeneralSecurityException {
+    private static List<PemObject> parseBlocks(String text) throws GeneralSecurityException {
         var blocks = new ArrayList<PemObject>();
         try (var reader = new PemReader(new StringReader(text))) {
             for (PemObject b = reader.readPemObject(); b != null; b = reader.readPemObject()) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls whether the scheme requests TLS
  */
 public record ServerAddress(String host, int port, boolean tls) {
-    private static final int USUAL_PORT = 4222;
+    private static final int DEFAULT_PORT = 4222;
 
     public static ServerAddress of(String url) throws CredentialsException {
         String text = url.contains("://") ? url : "nats://" + url;
@@ -24,51 +24,51 @@ public record ServerAddress(String host, int port, boolean tls) {
             String scheme = uri.getScheme() == null ? "" : uri.getScheme().toLowerCase(Locale.ROOT);
             String host = uri.getHost();
             if (host == null || !(scheme.equals("nats") || scheme.equals("tls") || scheme.equals("opentls"))) {
-                throw odd(url);
+                throw invalid(url);
             }
             return new ServerAddress(
                     host.replaceAll("^\\[|\\]$", ""),
-                    uri.getPort() < 0 ? USUAL_PORT : uri.getPort(),
+                    uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort(),
                     !scheme.equals("nats"));
         } catch (URISyntaxException e) {
-            throw odd(url);
+            throw invalid(url);
         }
     }
 
-    String place() {
+    String hostAndPort() {
         return new HostPort(host, port).toString();
     }
 
-    private static CredentialsException odd(String url) {
+    private static CredentialsException invalid(String url) {
         return new CredentialsException("The server address " + Messages.of(shown(url))
                 + " is not valid; write it as nats://HOST:PORT or tls://HOST:PORT.");
     }
 
     /** Returns a URL for display, without credentials or control characters. */
     public static String shown(String url) {
-        return Messages.plain(bare(url));
+        return Messages.plain(withoutCredentials(url));
     }
 
-    static String bare(String url) {
+    static String withoutCredentials(String url) {
         return url.replaceFirst("^([^/]*://)?[^/]*@", "$1");
     }
 
     /** Returns the user and password, or the token, inside a URL; null if there is none. */
-    static @Nullable Credentials login(String url) {
-        String bare = bare(url);
+    static @Nullable Credentials parseCredentials(String url) {
+        String bare = withoutCredentials(url);
         if (bare.equals(url)) {
             return null;
         }
-        String inside = url.substring(url.indexOf("://") < 0 ? 0 : url.indexOf("://") + 3, url.lastIndexOf('@'));
-        int colon = inside.indexOf(':');
+        String userInfo = url.substring(url.indexOf("://") < 0 ? 0 : url.indexOf("://") + 3, url.lastIndexOf('@'));
+        int colon = userInfo.indexOf(':');
         return colon < 0
-                ? new Credentials.Token(decoded(inside))
+                ? new Credentials.Token(decode(userInfo))
                 : new Credentials.UserPassword(
-                        decoded(inside.substring(0, colon)), decoded(inside.substring(colon + 1)));
+                        decode(userInfo.substring(0, colon)), decode(userInfo.substring(colon + 1)));
     }
 
     /** Decodes percent escapes. Unlike in a query string, a plus sign is not a space. */
-    private static String decoded(String text) {
+    private static String decode(String text) {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {

@@ -20,7 +20,7 @@ public record TlsFiles(
     public static final TlsFiles NONE = new TlsFiles(null, null, null, null, /* first= */ false);
 
     /** Returns whether any option is set, which requests an encrypted connection. */
-    public boolean wanted() {
+    public boolean isRequested() {
         return ca != null || cert != null || name != null || first;
     }
 }

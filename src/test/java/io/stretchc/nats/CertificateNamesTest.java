@@ -30,15 +30,15 @@ final class CertificateNamesTest {
         "::1, true",
         "::2, false"
     })
-    void includeAHostByNameOrAddress(String host, boolean included) {
-        assertThat(NAMES.include(host)).isEqualTo(included);
+    void hostMatchesByNameWildcardOrIpAddress(String host, boolean included) {
+        assertThat(NAMES.matchesHost(host)).isEqualTo(included);
     }
 
     @Test
-    void aRefusalHasBothNamesAndAWayOut() {
-        assertThat(new CertificateNames(List.of("other.example"), List.of()).refusal(List.of("127.0.0.1")))
+    void mismatchMessageHasBothNamesAndARemedy() {
+        assertThat(new CertificateNames(List.of("other.example"), List.of()).describeMismatch(List.of("127.0.0.1")))
                 .contains("is for `other.example`", "not for `127.0.0.1`", "--tls-name other.example");
-        assertThat(new CertificateNames(List.of(), List.of()).refusal(List.of("h1")))
+        assertThat(new CertificateNames(List.of(), List.of()).describeMismatch(List.of("h1")))
                 .contains("names no host", "not for `h1`")
                 .doesNotContain("--tls-name");
     }

@@ -16,18 +16,18 @@ final class CredentialsTest {
         return new Credentials.UserJwt("e30." + part + ".c2ln", null);
     }
 
-    private static Credentials.UserJwt until(String end) {
+    private static Credentials.UserJwt expiringAt(String end) {
         return jwt("{\"name\":\"admin\",\"exp\":" + Instant.parse(end).getEpochSecond() + "}");
     }
 
     @Test
-    void aLoginThatEndsWithinAMonthIsTold() {
-        assertThat(until("2026-01-20T00:00:00Z").ending(NOW).orElseThrow()).contains("ends on 2026-01-20");
-        assertThat(until("2026-03-01T00:00:00Z").ending(NOW)).isEmpty();
+    void jwtExpiringWithinAMonthHasAWarning() {
+        assertThat(expiringAt("2026-01-20T00:00:00Z").ending(NOW).orElseThrow()).contains("ends on 2026-01-20");
+        assertThat(expiringAt("2026-03-01T00:00:00Z").ending(NOW)).isEmpty();
     }
 
     @Test
-    void whatDoesNotSayWhenItEndsIsNoFault() {
+    void jwtWithoutReadableExpiryHasNoWarning() {
         assertThat(jwt("{}").ending(NOW)).isEmpty();
         assertThat(new Credentials.UserJwt("no JWT", null).ending(NOW)).isEmpty();
         assertThat(new Credentials.UserJwt("a.b.c", null).ending(NOW)).isEmpty();

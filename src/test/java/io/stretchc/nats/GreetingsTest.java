@@ -32,30 +32,29 @@ class GreetingsTest {
     }
 
     @Test
-    void aServerIsKnownByItsGreeting() throws Exception {
-        Greeting greeting =
-                greet(saying("INFO {\"server_id\":\"NABC\",\"server_name\":\"us_1\",\"cluster\":\"STRETCH\","
-                        + "\"version\":\"2.10.27\",\"tls_verify\": true}\r\nPING\r\n"));
+    void greetingIdentifiesTheServerAndItsTlsVerification() throws Exception {
+        Greeting greeting = greet(serve("INFO {\"server_id\":\"NABC\",\"server_name\":\"us_1\",\"cluster\":\"STRETCH\","
+                + "\"version\":\"2.10.27\",\"tls_verify\": true}\r\nPING\r\n"));
 
         assertThat(greeting.speaker()).contains(new ClusterQuery.Doorkeeper("NABC", "us_1", "STRETCH", "2.10.27"));
-        assertThat(greeting.verifies()).isTrue();
+        assertThat(greeting.requiresClientCertificate()).isTrue();
         assertThat(greeting.failure()).isNull();
     }
 
     @Test
-    void aServerOutsideOfAClusterNamesNone() throws Exception {
+    void standaloneServerHasAnEmptyClusterName() throws Exception {
         Greeting greeting =
-                greet(saying("INFO {\"server_id\":\"NABC\",\"server_name\":\"us_1\",\"version\":\"2.10.27\"}\r\n"));
+                greet(serve("INFO {\"server_id\":\"NABC\",\"server_name\":\"us_1\",\"version\":\"2.10.27\"}\r\n"));
 
         assertThat(greeting.speaker()).contains(new ClusterQuery.Doorkeeper("NABC", "us_1", "", "2.10.27"));
-        assertThat(greeting.verifies()).isFalse();
+        assertThat(greeting.requiresClientCertificate()).isFalse();
     }
 
     @Test
     void greetingsComeInTheOrderOfTheAddresses() throws Exception {
         var urls = new ArrayList<String>();
         for (int i = 0; i < 40; i++) {
-            urls.add(saying("INFO {\"server_id\":\"N" + i + "\",\"version\":\"2.10.27\"}\r\n"));
+            urls.add(serve("INFO {\"server_id\":\"N" + i + "\",\"version\":\"2.10.27\"}\r\n"));
         }
 
         List<Greeting> greetings = Greetings.at(urls).all();
@@ -68,8 +67,8 @@ class GreetingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SSH-2.0-OpenSSH\r\n", "INFO {\"server_id\":\r\n", "INFO []\r\n", "HTTP/1.1 400\r\n"})
-    void anotherProgramIsNoServer(String line) throws Exception {
-        Greeting greeting = greet(saying(line));
+    void otherProtocolFailsAsNotNats(String line) throws Exception {
+        Greeting greeting = greet(serve(line));
 
         assertThat(greeting.speaker()).isEmpty();
         assertThat(greeting.failure()).isEqualTo(Greeting.Failure.NOT_NATS);
@@ -77,27 +76,27 @@ class GreetingsTest {
 
     /** Reading stops after 64 KB. */
     @Test
-    void aLineWithoutEndIsNoServer() throws Exception {
-        assertThat(greet(saying("x".repeat(1_000_000))).failure()).isEqualTo(Greeting.Failure.NOT_NATS);
+    void endlessLineFailsAsNotNats() throws Exception {
+        assertThat(greet(serve("x".repeat(1_000_000))).failure()).isEqualTo(Greeting.Failure.NOT_NATS);
     }
 
     @Test
-    void whoeverHangsUpSaidNothing() throws Exception {
-        Greeting greeting = greet(saying(""));
+    void immediateCloseFailsAsBroken() throws Exception {
+        Greeting greeting = greet(serve(""));
 
         assertThat(greeting.speaker()).isEmpty();
         assertThat(greeting.failure()).isEqualTo(Greeting.Failure.BROKEN);
     }
 
     @Test
-    void aLateGreetingIsStillHeard() throws Exception {
+    void lateGreetingIsSkippedAtFirstButCollectedLater() throws Exception {
         var asked = new CountDownLatch(1);
-        String late = saying("INFO {\"server_id\":\"NLATE\",\"version\":\"2.10.27\"}\r\n", asked);
-        String prompt = saying("INFO {\"server_id\":\"NPROMPT\",\"version\":\"2.10.27\"}\r\n");
+        String late = serve("INFO {\"server_id\":\"NLATE\",\"version\":\"2.10.27\"}\r\n", asked);
+        String prompt = serve("INFO {\"server_id\":\"NPROMPT\",\"version\":\"2.10.27\"}\r\n");
 
         Greetings greetings = Greetings.at(List.of(late, prompt));
 
-        assertThat(greetings.soon()).extracting(Greeting::url).containsExactly(prompt);
+        assertThat(greetings.awaitPrompt()).extracting(Greeting::url).containsExactly(prompt);
         asked.countDown();
         assertThat(greetings.all())
                 .extracting(g -> g.speaker().orElseThrow().id())
@@ -106,7 +105,7 @@ class GreetingsTest {
 
     /** The kernel accepts the connection and nothing is sent, as with a suspended server. */
     @Test
-    void whoeverSaysNothingIsWaitedForTwoSeconds() throws Exception {
+    void idleConnectionFailsAsNothingSent() throws Exception {
         var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         listening.add(socket);
 
@@ -115,7 +114,7 @@ class GreetingsTest {
     }
 
     @Test
-    void whatDoesNotListenRefuses() throws Exception {
+    void closedPortFailsAsRefused() throws Exception {
         var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         int port = socket.getLocalPort();
         socket.close();
@@ -124,7 +123,7 @@ class GreetingsTest {
     }
 
     @Test
-    void whatIsNoAddressIsNotConnectedTo() throws Exception {
+    void unsupportedSchemeFailsAsInvalidAddress() throws Exception {
         assertThat(greet("http://127.0.0.1:4222").failure()).isEqualTo(Greeting.Failure.INVALID_ADDRESS);
     }
 
@@ -133,18 +132,18 @@ class GreetingsTest {
     }
 
     /** Starts a server that sends the text to one client and then closes; returns its URL. */
-    private String saying(String words) throws IOException {
-        return saying(words, new CountDownLatch(0));
+    private String serve(String text) throws IOException {
+        return serve(text, new CountDownLatch(0));
     }
 
-    private String saying(String words, CountDownLatch begin) throws IOException {
+    private String serve(String text, CountDownLatch begin) throws IOException {
         var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         listening.add(socket);
         var thread = new Thread(() -> {
-            try (Socket guest = socket.accept();
-                    OutputStream out = guest.getOutputStream()) {
+            try (Socket client = socket.accept();
+                    OutputStream out = client.getOutputStream()) {
                 begin.await();
-                out.write(words.getBytes(StandardCharsets.UTF_8));
+                out.write(text.getBytes(StandardCharsets.UTF_8));
             } catch (IOException | InterruptedException e) {
                 // the client has disconnected
             }

@@ -30,10 +30,11 @@ final class PemTest {
         "RSA, genpkey -algorithm RSA -out key",
         "EdDSA, genpkey -algorithm ED25519 -out key"
     })
-    void readsKeys(String algorithm, String command) throws Exception {
+    void keysInAllOpensslFormatsAreParsed(String algorithm, String command) throws Exception {
         openssl(command);
 
-        assertThat(Pem.key(Files.readString(directory.resolve("key"))).getAlgorithm())
+        assertThat(Pem.parsePrivateKey(Files.readString(directory.resolve("key")))
+                        .getAlgorithm())
                 .isEqualTo(algorithm);
     }
 
@@ -45,28 +46,28 @@ final class PemTest {
     void refusesEncryptedKeys(String command) throws Exception {
         openssl(command);
 
-        assertThatThrownBy(() -> Pem.key(Files.readString(directory.resolve("key"))))
+        assertThatThrownBy(() -> Pem.parsePrivateKey(Files.readString(directory.resolve("key"))))
                 .isInstanceOf(GeneralSecurityException.class)
                 .hasMessageContaining("encrypted");
     }
 
     @Test
-    void readsWholeChains() throws Exception {
+    void allCertificatesOfAChainAreParsed() throws Exception {
         openssl(
                 "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=x -keyout key -out crt");
         String one = Files.readString(directory.resolve("crt"));
 
-        assertThat(Pem.certificates("text before\n" + one + one)).hasSize(2);
+        assertThat(Pem.parseCertificates("text before\n" + one + one)).hasSize(2);
     }
 
     @Test
-    void refusesWhatIsNone() {
+    void malformedPemIsRejected() {
         String begin = "-----BEGIN EC PRIVATE KEY-----\n";
         String end = "\n-----END EC PRIVATE KEY-----";
         for (String text :
                 List.of("", "x", begin + "AAAA" + end, begin + "MIH/" + end, begin + "MHc=" + end, begin + end)) {
-            assertThatThrownBy(() -> Pem.key(text)).as(text).isInstanceOf(GeneralSecurityException.class);
-            assertThatThrownBy(() -> Pem.certificates(text)).as(text).isInstanceOf(GeneralSecurityException.class);
+            assertThatThrownBy(() -> Pem.parsePrivateKey(text)).as(text).isInstanceOf(GeneralSecurityException.class);
+            assertThatThrownBy(() -> Pem.parseCertificates(text)).as(text).isInstanceOf(GeneralSecurityException.class);
         }
     }
 

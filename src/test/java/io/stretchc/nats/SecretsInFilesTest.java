@@ -36,7 +36,7 @@ class SecretsInFilesTest {
 
     @Test
     void aCredsFileHoldsAJwtAndItsSeed() throws Exception {
-        assertThat(KeyFiles.creds(CREDS.formatted(SEED), "f"))
+        assertThat(KeyFiles.parseCreds(CREDS.formatted(SEED), "f"))
                 .isEqualTo(new Credentials.UserJwt("eyJ0.eyJq.c2ln", SEED));
     }
 
@@ -44,12 +44,13 @@ class SecretsInFilesTest {
     void aBearersCredsFileHasNoSeed() throws Exception {
         String bearer = CREDS.substring(0, CREDS.indexOf("****"));
 
-        assertThat(KeyFiles.creds(bearer, "f")).isEqualTo(new Credentials.UserJwt("eyJ0.eyJq.c2ln", null));
+        assertThat(KeyFiles.parseCreds(bearer, "f")).isEqualTo(new Credentials.UserJwt("eyJ0.eyJq.c2ln", null));
     }
 
     @Test
     void aSeedIsFoundAmongComments() throws Exception {
-        assertThat(KeyFiles.nkey("# of the operator\n" + SEED + "\n", "f")).isEqualTo(new Credentials.NkeySeed(SEED));
+        assertThat(KeyFiles.parseNkey("# of the operator\n" + SEED + "\n", "f"))
+                .isEqualTo(new Credentials.NkeySeed(SEED));
     }
 
     /** The seeds of accounts and operators begin with SA and SO. */
@@ -57,7 +58,7 @@ class SecretsInFilesTest {
     void aSeedOfAnAccountIsRefused() throws Exception {
         String account = "SA" + SEED.substring(2);
 
-        assertThatThrownBy(() -> KeyFiles.nkey(account, "f"))
+        assertThatThrownBy(() -> KeyFiles.parseNkey(account, "f"))
                 .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("SU")
                 .message()
@@ -66,7 +67,7 @@ class SecretsInFilesTest {
 
     @Test
     void aFileWithoutAJwtIsNoCredsFile() throws Exception {
-        assertThatThrownBy(() -> KeyFiles.creds(SEED, "/etc/a.creds"))
+        assertThatThrownBy(() -> KeyFiles.parseCreds(SEED, "/etc/a.creds"))
                 .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("/etc/a.creds")
                 .message()
@@ -80,43 +81,46 @@ class SecretsInFilesTest {
     }
 
     @Test
-    void aDirectoryAMissingFileAndAHugeOneAreNamed() throws Exception {
+    void unreadableCredentialFileIsRejectedWithItsPath() throws Exception {
         Path huge = home.resolve("huge");
         Files.write(huge, new byte[(1 << 20) + 1]);
 
         for (Path path : new Path[] {home, home.resolve("missing"), huge}) {
-            assertThatThrownBy(() -> TextFile.read("creds file", path.toString()))
+            assertThatThrownBy(() -> CredentialFile.read("creds file", path.toString()))
                     .isInstanceOf(CredentialsException.class)
                     .hasMessageContaining("creds file")
                     .hasMessageContaining(path.toString());
         }
-        assertThatThrownBy(() -> TextFile.read("creds file", "a\u0000b")).isInstanceOf(CredentialsException.class);
+        assertThatThrownBy(() -> CredentialFile.read("creds file", "a\u0000b"))
+                .isInstanceOf(CredentialsException.class);
     }
 
     @Test
     void pathsAreExpandedAsTheNatsCliDoes() {
         var environment = Map.of("HOME", "/home/ann", "DIR", "$HOME/keys");
 
-        assertThat(TextFile.expand("~/a", environment)).isEqualTo("/home/ann/a");
-        assertThat(TextFile.expand("$HOME/a", environment)).isEqualTo("/home/ann/a");
-        assertThat(TextFile.expand("${HOME}a", environment)).isEqualTo("/home/anna");
-        assertThat(TextFile.expand("$UNSET/a", environment)).isEqualTo("/a");
-        assertThat(TextFile.expand("$DIR", environment)).as("replaced once").isEqualTo("$HOME/keys");
-        assertThat(TextFile.expand("/a~b", environment)).isEqualTo("/a~b");
+        assertThat(CredentialFile.expand("~/a", environment)).isEqualTo("/home/ann/a");
+        assertThat(CredentialFile.expand("$HOME/a", environment)).isEqualTo("/home/ann/a");
+        assertThat(CredentialFile.expand("${HOME}a", environment)).isEqualTo("/home/anna");
+        assertThat(CredentialFile.expand("$UNSET/a", environment)).isEqualTo("/a");
+        assertThat(CredentialFile.expand("$DIR", environment))
+                .as("replaced once")
+                .isEqualTo("$HOME/keys");
+        assertThat(CredentialFile.expand("/a~b", environment)).isEqualTo("/a~b");
     }
 
     @Test
-    void aReferenceIsReplacedByWhatItRefersTo() throws Exception {
-        var references = new References("ctx", Map.of("SECRET", "s3cret", "HOME", home.toString()));
+    void envFileAndDataReferencesAreResolved() throws Exception {
+        var references = new ContextFieldResolver("ctx", Map.of("SECRET", "s3cret", "HOME", home.toString()));
         Files.writeString(home.resolve("secret"), "from a file\n");
         String data = Base64.getEncoder().encodeToString("from data\n".getBytes(StandardCharsets.UTF_8));
 
-        assertThat(references.value("password", "plain")).isEqualTo("plain");
-        assertThat(references.value("password", "env://SECRET")).isEqualTo("s3cret");
-        assertThat(references.value("password", "ENV://SECRET")).isEqualTo("s3cret");
-        assertThat(references.value("password", "file://~/secret")).isEqualTo("from a file");
-        assertThat(references.value("password", "data:;base64," + data)).isEqualTo("from data");
-        assertThat(references.file("creds file", "creds", "~/secret")).isEqualTo("from a file\n");
+        assertThat(references.resolveValue("password", "plain")).isEqualTo("plain");
+        assertThat(references.resolveValue("password", "env://SECRET")).isEqualTo("s3cret");
+        assertThat(references.resolveValue("password", "ENV://SECRET")).isEqualTo("s3cret");
+        assertThat(references.resolveValue("password", "file://~/secret")).isEqualTo("from a file");
+        assertThat(references.resolveValue("password", "data:;base64," + data)).isEqualTo("from data");
+        assertThat(references.resolveFile("creds file", "creds", "~/secret")).isEqualTo("from a file\n");
     }
 
     @ParameterizedTest
@@ -129,24 +133,24 @@ class SecretsInFilesTest {
                 "data:;base64,A",
                 "data:text/plain,c2VjcmV0"
             })
-    void aReferenceThatLeadsNowhereIsNoPassword(String reference) {
-        var references = new References("ctx", Map.of());
+    void unresolvableReferenceIsRejected(String reference) {
+        var references = new ContextFieldResolver("ctx", Map.of());
 
-        assertThatThrownBy(() -> references.value("password", reference))
+        assertThatThrownBy(() -> references.resolveValue("password", reference))
                 .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("password");
     }
 
     @Test
-    void dataIsNotShown() {
-        assertThat(References.shown("DATA:;base64,c2VjcmV0")).doesNotContain("c2VjcmV0");
-        assertThat(References.shown("~/user.creds")).isEqualTo("~/user.creds");
+    void inlineDataIsHiddenForDisplay() {
+        assertThat(ContextFieldResolver.forDisplay("DATA:;base64,c2VjcmV0")).doesNotContain("c2VjcmV0");
+        assertThat(ContextFieldResolver.forDisplay("~/user.creds")).isEqualTo("~/user.creds");
     }
 
     @Test
-    void aKeySignsWhatTheServerAsks() throws Exception {
+    void nkeySignsTheServersNonce() throws Exception {
         UserNkey pair = KeyFiles.generateUserNkey();
-        var login = new KeyLogin(KeyLogin.key(" " + pair.seed() + "\n"), null);
+        var login = new NkeyAuthHandler(NkeyAuthHandler.parseSeed(" " + pair.seed() + "\n"), null);
         byte[] nonce = "nonce".getBytes(StandardCharsets.UTF_8);
 
         assertThat(new String(login.getID())).isEqualTo(pair.publicKey()).startsWith("U");
@@ -158,7 +162,7 @@ class SecretsInFilesTest {
 
     @Test
     void aBearerSignsNothing() {
-        var bearer = new KeyLogin(null, "the.jwt");
+        var bearer = new NkeyAuthHandler(null, "the.jwt");
 
         assertThat(bearer.sign(new byte[] {1})).isEmpty();
         assertThat(bearer.getID()).isEmpty();
@@ -166,10 +170,10 @@ class SecretsInFilesTest {
     }
 
     @Test
-    void aSeedThatIsCutOffIsRefusedAndNotShown() {
+    void truncatedSeedIsRejectedWithoutShowingIt() {
         String cut = SEED.substring(0, 40);
 
-        assertThatThrownBy(() -> KeyLogin.key(cut))
+        assertThatThrownBy(() -> NkeyAuthHandler.parseSeed(cut))
                 .isInstanceOf(CredentialsException.class)
                 .message()
                 .doesNotContain(cut);

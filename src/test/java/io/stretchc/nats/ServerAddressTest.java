@@ -24,13 +24,13 @@ class ServerAddressTest {
         "nats://[::1]:4333, ::1, 4333, false",
         "' nats://h1:4333 ', h1, 4333, false"
     })
-    void isRead(String text, String host, int port, boolean tls) throws Exception {
+    void validUrlIsParsedIntoHostPortAndTls(String text, String host, int port, boolean tls) throws Exception {
         assertThat(ServerAddress.of(text)).isEqualTo(new ServerAddress(host, port, tls));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "nats://", "http://h1", "ws://h1:80", "nats://h1:port", "nats://a b", "nats://h_1:x"})
-    void whatIsNoneIsRefusedWithTheFormThatIsWanted(String text) {
+    void invalidUrlIsRejectedWithTheExpectedForm(String text) {
         assertThatThrownBy(() -> ServerAddress.of(text))
                 .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("nats://HOST:PORT");
@@ -51,7 +51,7 @@ class ServerAddressTest {
 
     /** URLs that the cluster announces contain no credentials. */
     @Test
-    void aLoginInsideAnAddressIsForAllServers() {
+    void credentialsInsideOneUrlApplyToAllServers() {
         var login = new Login(List.of("nats://a%40b:p+%3A1@h1:4333", "tls://h2"), "other", "password");
 
         assertThat(login.urls()).containsExactly("nats://h1:4333", "tls://h2");
@@ -61,7 +61,7 @@ class ServerAddressTest {
     }
 
     @Test
-    void differentLoginsStayInTheirAddresses() {
+    void differingCredentialsStayInTheirUrls() {
         var urls = List.of("nats://a:1@h1", "nats://b:2@h2");
 
         assertThat(new Login(urls, "u", "p").urls()).isEqualTo(urls);

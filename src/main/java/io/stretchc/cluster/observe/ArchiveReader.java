@@ -43,26 +43,26 @@ public final class ArchiveReader {
     private static final String METADATA = "capture/misc/audit_gather_metadata.json";
 
     /** Guards against zip bombs, which expand up to 1,000 times. Archives of real clusters expand 10 to 50 times. */
-    private static final long MOST_UNPACKED = 100;
+    private static final long MAX_EXPANSION_RATIO = 100;
 
     /** The bytes to which any archive may expand, in addition to the ratio. */
-    private static final long SMALL = 16L << 20;
+    private static final long BASE_UNPACKED_BYTES = 16L << 20;
 
     /** The largest reply that is parsed into one tree. JSZ replies can be larger, and are streamed. */
-    private static final long LARGEST_TREE = 4L << 20;
+    private static final long MAX_TREE_BYTES = 4L << 20;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ZipFile zip;
     private final List<Gap> gaps = new ArrayList<>();
-    private final StreamBook streams = new StreamBook();
-    private final Set<List<Object>> told = new HashSet<>();
+    private final StreamCollector streams = new StreamCollector();
+    private final Set<List<Object>> knownReplicas = new HashSet<>();
 
-    private final AtomicLong left;
+    private final AtomicLong remainingBytes;
 
     private ArchiveReader(ZipFile zip, long size) {
         this.zip = zip;
-        left = new AtomicLong(SMALL + MOST_UNPACKED * size);
+        remainingBytes = new AtomicLong(BASE_UNPACKED_BYTES + MAX_EXPANSION_RATIO * size);
     }
 
     /** A file of the archive, described by its tags. */
@@ -73,132 +73,142 @@ public final class ArchiveReader {
      * the archiver was connected.
      */
     public static ClusterSnapshot read(Path file, Expected expected) throws StretchcException {
-        String why = "";
+        String detail = "";
         try {
             InputFile.check(file);
             try (var zip = new ZipFile(file.toFile())) {
-                return new ArchiveReader(zip, Files.size(file)).snapshot(expected);
+                return new ArchiveReader(zip, Files.size(file)).readSnapshot(expected);
             }
         } catch (ZipException e) {
             throw new StretchcException(StretchcException.Kind.INVALID, Messages.text("""
                     The archive `%s` is not a zip file, or is damaged; create it again with `nats audit gather`.""", file));
-        } catch (InputFile.Unreadable | Odd e) {
-            why = ": " + e.getMessage();
+        } catch (InputFile.Unreadable | InvalidArchiveException e) {
+            detail = ": " + e.getMessage();
         } catch (IOException | IllegalArgumentException e) {
             // The JDK's message would not help an operator.
         }
         throw new StretchcException(
-                StretchcException.Kind.INVALID, "The archive " + Messages.of(file) + " cannot be read" + why + ".");
+                StretchcException.Kind.INVALID, "The archive " + Messages.of(file) + " cannot be read" + detail + ".");
     }
 
-    private ClusterSnapshot snapshot(Expected expected) throws IOException {
-        long declared = zip.stream().mapToLong(ZipEntry::getSize).sum();
-        if (declared > left.get()) {
-            throw bomb();
+    private ClusterSnapshot readSnapshot(Expected expected) throws IOException {
+        long declaredBytes = zip.stream().mapToLong(ZipEntry::getSize).sum();
+        if (declaredBytes > remainingBytes.get()) {
+            throw zipBombException();
         }
-        List<Artifact> artifacts = manifest();
+        List<Artifact> artifacts = readManifest();
         var servers = new TreeMap<String, ServerState>();
-        var configurations = new TreeMap<String, JsonNode>();
-        for (Artifact a : artifacts) {
-            if (a.type().equals("variables")) {
-                JsonNode varz = tree(a.path());
+        var varzByServerId = new TreeMap<String, JsonNode>();
+        for (Artifact artifact : artifacts) {
+            if (artifact.type().equals("variables")) {
+                JsonNode varz = readTree(artifact.path());
                 JsonNode data = varz.path("data");
-                ServerAnswer.read(varz.path("server"), data, expected, gaps).ifPresent(s -> {
-                    servers.put(s.now().id(), s);
-                    configurations.put(s.now().id(), data);
-                });
+                ServerReplyParser.parseServer(varz.path("server"), data, expected, gaps)
+                        .ifPresent(s -> {
+                            servers.put(s.now().id(), s);
+                            varzByServerId.put(s.now().id(), data);
+                        });
             }
         }
         if (servers.isEmpty()) {
-            throw new Odd("it contains no answers of servers; gather it with --server-endpoints");
+            throw new InvalidArchiveException("it contains no answers of servers; gather it with --server-endpoints");
         }
-        String here = zip.getEntry(METADATA) == null
+        String connectedServer = zip.getEntry(METADATA) == null
                 ? ""
-                : tree(METADATA).path("connected_server_name").asText("");
-        String cluster = expected.cluster(servers.values(), s -> s.name().text().equals(here));
+                : readTree(METADATA).path("connected_server_name").asText("");
+        String cluster =
+                expected.selectCluster(servers.values(), s -> s.name().text().equals(connectedServer));
         Set<ServerName> members = servers.values().stream()
                 .filter(s -> s.cluster().equals(cluster))
                 .map(ServerState::name)
                 .collect(Collectors.toSet());
-        var jetstream = new TreeMap<String, JsonNode>();
-        for (Artifact a : artifacts) {
-            if (a.type().equals("jetstream_info")) {
-                jetstream(a, members, jetstream);
+        var jszByServerId = new TreeMap<String, JsonNode>();
+        for (Artifact artifact : artifacts) {
+            if (artifact.type().equals("jetstream_info")) {
+                readJsz(artifact, members, jszByServerId);
             }
         }
-        for (Artifact a : artifacts) {
-            if (a.type().equals("stream_info") && members.contains(new ServerName(a.server()))) {
-                stream(a);
+        for (Artifact artifact : artifacts) {
+            if (artifact.type().equals("stream_info") && members.contains(new ServerName(artifact.server()))) {
+                readStreamInfo(artifact);
             }
         }
-        var seen = new ArrayList<Seen>();
+        var reports = new ArrayList<ServerReport>();
         servers.forEach((id, server) -> {
-            JsonNode answer = jetstream.getOrDefault(id, MissingNode.getInstance());
-            if (answer.isMissingNode() && server.cluster().equals(cluster)) {
+            JsonNode jsz = jszByServerId.getOrDefault(id, MissingNode.getInstance());
+            if (jsz.isMissingNode() && server.cluster().equals(cluster)) {
                 gaps.add(Gap.ofServer(server.name(), "the archive contains nothing about its JetStream"));
             }
-            JsonNode varz = Objects.requireNonNull(configurations.get(id));
-            seen.add(ServerReplies.fromArchive(server, answer, varz).toReport());
+            JsonNode varz = Objects.requireNonNull(varzByServerId.get(id));
+            reports.add(ServerReplies.fromArchive(server, jsz, varz).toReport());
         });
-        expected.missing(servers.values()).forEach(n -> gaps.add(Gap.ofServer(n, "is not in the archive")));
+        expected.findMissing(servers.values()).forEach(n -> gaps.add(Gap.ofServer(n, "is not in the archive")));
         for (String account : streams.accounts()) {
             gaps.add(Gap.ofAccount(account, "an archive does not show which streams the meta leader lists"));
         }
         gaps.addAll(streams.gaps());
-        String domain = Observer.domain(servers.values(), cluster);
-        List<ServerState> states = seen.stream().map(Seen::state).toList();
+        String domain = Observer.findDomain(servers.values(), cluster);
+        List<ServerState> states = reports.stream().map(ServerReport::state).toList();
         return new ClusterSnapshot(
-                cluster, domain, states, GroupReader.meta(seen, domain), streams.states(Listed.NOTHING), gaps);
+                cluster,
+                domain,
+                states,
+                RaftGroupParser.assembleMetaGroup(reports, domain),
+                streams.toStates(StreamListing.EMPTY),
+                gaps);
     }
 
-    private void jetstream(Artifact a, Set<ServerName> members, SortedMap<String, JsonNode> jetstream) throws Odd {
-        var name = new ServerName(a.server());
-        try (var text = new InputStreamReader(open(a.path()), StandardCharsets.UTF_8)) {
-            JsonNode answer = JetStreamAnswer.read(text, name, s -> {
+    private void readJsz(Artifact artifact, Set<ServerName> members, SortedMap<String, JsonNode> jszByServerId)
+            throws InvalidArchiveException {
+        var name = new ServerName(artifact.server());
+        try (var text = new InputStreamReader(open(artifact.path()), StandardCharsets.UTF_8)) {
+            JsonNode jsz = JszParser.parse(text, name, s -> {
                 if (members.contains(name)) {
-                    told.add(key(s));
+                    knownReplicas.add(replicaKey(s));
                     streams.add(s);
                 }
             });
-            jetstream.putIfAbsent(answer.path("server").path("id").asText(""), answer);
+            jszByServerId.putIfAbsent(jsz.path("server").path("id").asText(""), jsz);
         } catch (IOException e) {
-            whole();
-            gaps.add(Gap.ofServer(new ServerName(a.server()), "its JetStream data in the archive is damaged"));
+            checkUnpackedSize();
+            gaps.add(Gap.ofServer(new ServerName(artifact.server()), "its JetStream data in the archive is damaged"));
         }
     }
 
     /** Reads a replica that the server's JSZ reply lacks, as in archives gathered without server endpoints. */
-    private void stream(Artifact a) throws Odd {
+    private void readStreamInfo(Artifact artifact) throws InvalidArchiveException {
         try {
-            StreamReport report = StreamDetailReader.read(new ServerName(a.server()), a.account(), tree(a.path()));
-            if (told.add(key(report))) {
+            StreamReport report = StreamDetailParser.parse(
+                    new ServerName(artifact.server()), artifact.account(), readTree(artifact.path()));
+            if (knownReplicas.add(replicaKey(report))) {
                 streams.add(report);
             }
         } catch (IOException e) {
-            whole();
-            gaps.add(
-                    Gap.ofServer(new ServerName(a.server()), "its stream data in the archive is damaged: " + a.path()));
+            checkUnpackedSize();
+            gaps.add(Gap.ofServer(
+                    new ServerName(artifact.server()),
+                    "its stream data in the archive is damaged: " + artifact.path()));
         }
     }
 
-    private static List<Object> key(StreamReport s) {
+    private static List<Object> replicaKey(StreamReport s) {
         return List.of(s.account(), s.name(), s.server());
     }
 
-    private List<Artifact> manifest() throws IOException {
+    private List<Artifact> readManifest() throws IOException {
         if (zip.getEntry(MANIFEST) == null) {
-            throw new Odd("it has no manifest, so it was not made by `nats audit gather`");
+            throw new InvalidArchiveException("it has no manifest, so it was not made by `nats audit gather`");
         }
-        return tree(MANIFEST, left.get()).properties().stream()
+        return readTree(MANIFEST, remainingBytes.get()).properties().stream()
                 .filter(e -> zip.getEntry(e.getKey()) != null)
-                .map(e -> artifact(e.getKey(), e.getValue()))
+                .map(e -> parseArtifact(e.getKey(), e.getValue()))
                 .sorted(Comparator.comparing(Artifact::path))
                 .toList();
     }
 
-    private static Artifact artifact(String path, JsonNode list) {
+    private static Artifact parseArtifact(String path, JsonNode tagList) {
         var tags = new TreeMap<String, String>();
-        list.forEach(t -> tags.put(t.path("Name").asText(), t.path("Value").asText()));
+        tagList.forEach(t -> tags.put(t.path("Name").asText(), t.path("Value").asText()));
         return new Artifact(
                 path,
                 tags.getOrDefault("artifact_type", ""),
@@ -206,45 +216,48 @@ public final class ArchiveReader {
                 tags.getOrDefault("account", ""));
     }
 
-    private JsonNode tree(String path) throws IOException {
-        return tree(path, LARGEST_TREE);
+    private JsonNode readTree(String path) throws IOException {
+        return readTree(path, MAX_TREE_BYTES);
     }
 
-    private JsonNode tree(String path, long largest) throws IOException {
+    private JsonNode readTree(String path, long maxBytes) throws IOException {
         try (InputStream in = new BoundedInput(
-                open(path), largest, () -> new Odd(Messages.of(path) + " in it is larger than such an answer"))) {
+                open(path),
+                maxBytes,
+                () -> new InvalidArchiveException(Messages.of(path) + " in it is larger than such an answer"))) {
             JsonNode tree = JSON.readTree(in);
             if (tree == null || !tree.isObject()) {
-                throw new Odd(Messages.of(path) + " in it is not a JSON object");
+                throw new InvalidArchiveException(Messages.of(path) + " in it is not a JSON object");
             }
             return tree;
         } catch (JsonProcessingException e) {
-            throw new Odd(Messages.of(path) + " in it is not JSON, or is cut off");
+            throw new InvalidArchiveException(Messages.of(path) + " in it is not JSON, or is cut off");
         }
     }
 
     private InputStream open(String path) throws IOException {
         ZipEntry entry = zip.getEntry(path);
         if (entry == null) {
-            throw new Odd(Messages.of(path) + " is missing in it");
+            throw new InvalidArchiveException(Messages.of(path) + " is missing in it");
         }
-        return new BoundedInput(zip.getInputStream(entry), left, ArchiveReader::bomb);
+        return new BoundedInput(zip.getInputStream(entry), remainingBytes, ArchiveReader::zipBombException);
     }
 
     /** Rethrows the zip bomb error, which must not be mistaken for one damaged file. */
-    private void whole() throws Odd {
-        if (left.get() < 0) {
-            throw bomb();
+    private void checkUnpackedSize() throws InvalidArchiveException {
+        if (remainingBytes.get() < 0) {
+            throw zipBombException();
         }
     }
 
-    private static Odd bomb() {
-        return new Odd("it unpacks to more than " + MOST_UNPACKED + " times its size, as no archive of a cluster does");
+    private static InvalidArchiveException zipBombException() {
+        return new InvalidArchiveException(
+                "it unpacks to more than " + MAX_EXPANSION_RATIO + " times its size, as no archive of a cluster does");
     }
 
     /** A defect of the archive, with a message for the operator. */
-    private static final class Odd extends IOException {
-        Odd(String message) {
+    private static final class InvalidArchiveException extends IOException {
+        InvalidArchiveException(String message) {
             super(message);
         }
     }

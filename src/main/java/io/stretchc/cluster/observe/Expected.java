@@ -26,19 +26,19 @@ public record Expected(@Nullable String cluster, SortedMap<ServerName, SiteName>
     }
 
     /** Returns the expected servers that are not among the given ones. */
-    List<ServerName> missing(Collection<ServerState> servers) {
+    List<ServerName> findMissing(Collection<ServerState> servers) {
         return sites.keySet().stream()
                 .filter(n -> servers.stream().noneMatch(s -> s.name().equals(n)))
                 .toList();
     }
 
     /** Returns the expected cluster if one of the servers is in it, otherwise the cluster of the connected server. */
-    String cluster(Collection<ServerState> servers, Predicate<ServerState> connected) {
-        boolean there = servers.stream().anyMatch(s -> s.cluster().equals(cluster));
-        ServerState any = servers.stream()
-                .filter(connected)
+    String selectCluster(Collection<ServerState> servers, Predicate<ServerState> isConnected) {
+        boolean isExpectedPresent = servers.stream().anyMatch(s -> s.cluster().equals(cluster));
+        ServerState fallback = servers.stream()
+                .filter(isConnected)
                 .findFirst()
                 .orElse(servers.iterator().next());
-        return there && cluster != null ? cluster : any.cluster();
+        return isExpectedPresent && cluster != null ? cluster : fallback.cluster();
     }
 }

@@ -9,67 +9,67 @@ import java.util.function.Consumer;
 
 /** Reads the paged listings of the JetStream API. */
 public final class JetStreamList {
-    private static final int MOST_PAGES = 10_000;
+    private static final int MAX_PAGES = 10_000;
 
     private JetStreamList() {}
 
     /** A listing could not be read to its end. The message says why, as the end of a sentence. */
     public static final class Unlisted extends Exception {
-        private Unlisted(String why) {
-            super(why);
+        private Unlisted(String reason) {
+            super(reason);
         }
     }
 
     /**
      * Reads all pages of a listing.
      *
-     * @param what the end of the subject, such as {@code STREAM.NAMES}
+     * @param endpoint the end of the subject, such as {@code STREAM.NAMES}
      * @param key the field that holds the entries
-     * @param entry receives each entry
+     * @param onEntry receives each entry
      * @return the names of the entries that the server reported as {@code missing}, because they did not respond
      */
     public static SortedSet<String> read(
-            ClusterQuery account, String what, String key, Duration limit, Consumer<JsonNode> entry)
+            ClusterQuery account, String endpoint, String key, Duration timeout, Consumer<JsonNode> onEntry)
             throws QueryFault, Unlisted {
         var missing = new TreeSet<String>();
         long offset = 0;
-        for (int page = 0; page < MOST_PAGES; page++) {
-            Reply reply = account.ask("$JS.API." + what, "{\"offset\":" + offset + "}", limit);
-            JsonNode answer = reply.tree();
-            if (!answer.isObject() || answer.path("error").isObject()) {
-                throw new Unlisted(why(reply, answer));
+        for (int page = 0; page < MAX_PAGES; page++) {
+            Reply reply = account.ask("$JS.API." + endpoint, "{\"offset\":" + offset + "}", timeout);
+            JsonNode response = reply.tree();
+            if (!response.isObject() || response.path("error").isObject()) {
+                throw new Unlisted(describeFailure(reply, response));
             }
-            answer.path(key).forEach(entry);
-            answer.path("missing").forEach(name -> missing.add(name.asText()));
+            response.path(key).forEach(onEntry);
+            response.path("missing").forEach(name -> missing.add(name.asText()));
             // The offset counts the entries that a page covers, whether they responded or not.
-            int covered = answer.path(key).size() + answer.path("missing").size();
-            offset += Math.max(covered, answer.path("limit").asLong());
-            if (covered == 0 || offset >= answer.path("total").asLong()) {
+            int covered = response.path(key).size() + response.path("missing").size();
+            offset += Math.max(covered, response.path("limit").asLong());
+            if (covered == 0 || offset >= response.path("total").asLong()) {
                 return missing;
             }
         }
-        throw new Unlisted("the list has more than " + MOST_PAGES + " pages");
+        throw new Unlisted("the list has more than " + MAX_PAGES + " pages");
     }
 
     /** Reads a listing of names, including those reported as {@code missing}. */
-    public static SortedSet<String> names(ClusterQuery account, String what, String key, Duration limit)
+    public static SortedSet<String> names(ClusterQuery account, String endpoint, String key, Duration timeout)
             throws QueryFault, Unlisted {
         var names = new TreeSet<String>();
-        SortedSet<String> missing = read(account, what, key, limit, n -> names.add(n.asText()));
+        SortedSet<String> missing = read(account, endpoint, key, timeout, n -> names.add(n.asText()));
         names.addAll(missing);
         return names;
     }
 
-    private static String why(Reply reply, JsonNode answer) {
+    private static String describeFailure(Reply reply, JsonNode response) {
         if (reply instanceof Reply.NobodyThere) {
             return "JetStream is not enabled for it";
         }
         if (reply instanceof Reply.TimedOut) {
             return "no answer in time, as without a meta leader";
         }
-        if (!answer.isObject()) {
+        if (!response.isObject()) {
             return "the answer is not from a nats-server";
         }
-        return answer.path("error").path("description").asText("an error");
+        return response.path("error").path("description").asText("an error");
     }
 }

@@ -67,32 +67,32 @@ record JetStreamReader(
      * Queries all servers and adds the streams of the cluster to {@code streams}. A leader that seems to be behind a
      * follower is queried again, because messages may have arrived between the two requests.
      */
-    List<Seen> readAll(List<ServerState> servers, StreamBook streams) throws QueryFault {
-        List<Seen> reports = readServers(servers, Detail.FULL, streams);
-        SortedSet<ServerName> leadersBehind = streams.overtaken();
+    List<ServerReport> readAll(List<ServerState> servers, StreamCollector streams) throws QueryFault {
+        List<ServerReport> reports = readServers(servers, Detail.FULL, streams);
+        SortedSet<ServerName> leadersBehind = streams.findLeadersBehind();
         if (!leadersBehind.isEmpty()) {
-            var secondReading = new StreamBook();
+            var secondReading = new StreamCollector();
             readServers(
                     servers.stream()
                             .filter(s -> leadersBehind.contains(s.name()))
                             .toList(),
                     Detail.REPLICAS,
                     secondReading);
-            streams.renew(secondReading);
+            streams.updateLeaders(secondReading);
         }
         return reports;
     }
 
     /** Reads the streams of connected clusters. They share the meta group, whose listings include their streams. */
-    StreamBook readConnectedClusters(List<ServerState> servers) throws QueryFault {
-        var streams = new StreamBook();
-        var tasks = new ArrayList<Callable<Seen>>();
+    StreamCollector readConnectedClusters(List<ServerState> servers) throws QueryFault {
+        var streams = new StreamCollector();
+        var tasks = new ArrayList<Callable<ServerReport>>();
         for (ServerState server : servers) {
             if (!server.cluster().equals(cluster) && Objects.equals(server.domain(), domain)) {
                 tasks.add(() -> readServer(server, Detail.REPLICAS, streams, List.of()));
             }
         }
-        runInParallel(tasks, timeouts.parallel());
+        runInParallel(tasks, timeouts.parallelism());
         return streams;
     }
 
@@ -106,8 +106,9 @@ record JetStreamReader(
                 () -> QueryFault.lost("Interrupted while asking the servers."));
     }
 
-    private List<Seen> readServers(List<ServerState> servers, Detail detail, StreamBook streams) throws QueryFault {
-        var tasks = new ArrayList<Callable<Seen>>();
+    private List<ServerReport> readServers(List<ServerState> servers, Detail detail, StreamCollector streams)
+            throws QueryFault {
+        var tasks = new ArrayList<Callable<ServerReport>>();
         List<ServerName> responding = servers.stream().map(ServerState::name).toList();
         for (ServerState server : servers) {
             if (server.cluster().equals(cluster)) {
@@ -115,14 +116,14 @@ record JetStreamReader(
             } else if (Objects.equals(server.domain(), domain)) {
                 tasks.add(() -> readServer(server, Detail.META_GROUP, streams, responding));
             } else {
-                tasks.add(() -> new Seen(server, MISSING));
+                tasks.add(() -> new ServerReport(server, MISSING));
             }
         }
-        return runInParallel(tasks, timeouts.parallel());
+        return runInParallel(tasks, timeouts.parallelism());
     }
 
-    private Seen readServer(ServerState server, Detail detail, StreamBook streams, List<ServerName> responding)
-            throws QueryFault {
+    private ServerReport readServer(
+            ServerState server, Detail detail, StreamCollector streams, List<ServerName> responding) throws QueryFault {
         JsonNode jsz = readPage(server, 0, detail, streams, gaps);
         if (jsz.isMissingNode()) {
             // The short reply about the meta group may get through a link that the full one did not.
@@ -131,17 +132,17 @@ record JetStreamReader(
                     : MISSING;
             return ServerReplies.withoutStreams(server, metaOnly).toReport();
         }
-        var jetStreamAccounts = new TreeSet<>(JetStreamAnswer.accounts(jsz));
+        var jetStreamAccounts = new TreeSet<>(JszParser.accountNames(jsz));
         boolean hasAllStreams =
                 detail == Detail.META_GROUP || readRemainingPages(server, jsz, detail, jetStreamAccounts, streams);
         if (detail == Detail.REPLICAS) {
-            return new Seen(server, MISSING);
+            return new ServerReport(server, MISSING);
         }
 
-        Instant deadline = clock.instant().plus(timeouts.server());
+        Instant deadline = clock.instant().plus(timeouts.perServer());
         JsonNode varz = readsConfigurations ? requestData(server, "VARZ", "{}", deadline) : MISSING;
         var accounts = new TreeMap<String, Boolean>();
-        if (!varz.isEmpty() && !ReportedSettings.operated(varz)) {
+        if (!varz.isEmpty() && !ReportedSettings.isOperatorMode(varz)) {
             JsonNode names = requestData(server, "ACCOUNTZ", "{}", deadline).path("accounts");
             names.forEach(name -> accounts.put(name.asText(), jetStreamAccounts.contains(name.asText())));
             if (names.isMissingNode()) {
@@ -154,7 +155,7 @@ record JetStreamReader(
                 : MISSING;
         JsonNode meta = jsz.path("data").path("meta_cluster");
         JsonNode raftGroup = readMetaRaftGroup(server, meta, responding, deadline);
-        GroupReader.complete(meta, raftGroup);
+        RaftGroupParser.addPeersFromRaftz(meta, raftGroup);
         return new ServerReplies(
                         server, hasAllStreams, jsz, varz, accounts, leafNodes, routes, parseMetaLog(server, raftGroup))
                 .toReport();
@@ -170,7 +171,7 @@ record JetStreamReader(
             return List.of();
         }
         JsonNode leafz = requestData(server, "LEAFZ", "{}", deadline);
-        return leafz.isEmpty() ? null : ServerAnswer.names(leafz.path("leafs"));
+        return leafz.isEmpty() ? null : ServerReplyParser.connectionNames(leafz.path("leafs"));
     }
 
     /**
@@ -181,13 +182,13 @@ record JetStreamReader(
      * @return whether all accounts were read
      */
     private boolean readRemainingPages(
-            ServerState server, JsonNode firstPage, Detail detail, SortedSet<String> accounts, StreamBook streams)
+            ServerState server, JsonNode firstPage, Detail detail, SortedSet<String> accounts, StreamCollector streams)
             throws QueryFault {
         JsonNode page = firstPage;
         int restarts = 0;
         int offset = ACCOUNTS_PER_PAGE;
         while (accounts.size() < totalAccounts(page) && restarts < MAX_PAGING_RESTARTS) {
-            if (JetStreamAnswer.accounts(page).size() < ACCOUNTS_PER_PAGE) {
+            if (JszParser.accountNames(page).size() < ACCOUNTS_PER_PAGE) {
                 offset = 0;
                 restarts++;
             }
@@ -195,7 +196,7 @@ record JetStreamReader(
             if (page.isMissingNode()) {
                 return false;
             }
-            accounts.addAll(JetStreamAnswer.accounts(page));
+            accounts.addAll(JszParser.accountNames(page));
             offset += ACCOUNTS_PER_PAGE;
         }
         if (accounts.size() < totalAccounts(page)) {
@@ -213,10 +214,10 @@ record JetStreamReader(
 
     /** Reads one page of JSZ. On failure, adds the reason to {@code failures} and returns a missing node. */
     private JsonNode readPage(
-            ServerState server, int offset, Detail detail, StreamBook streams, Collection<Gap> failures)
+            ServerState server, int offset, Detail detail, StreamCollector streams, Collection<Gap> failures)
             throws QueryFault {
         String payload = jszRequest(detail, offset);
-        Duration timeout = detail == Detail.META_GROUP ? timeouts.known() : timeouts.answer();
+        Duration timeout = detail == Detail.META_GROUP ? timeouts.shortRequest() : timeouts.request();
         Reply reply = requestJsz(requestLock.readLock(), server, payload, timeout);
         if (reply instanceof Reply.Lost) {
             reply = requestJsz(requestLock.writeLock(), server, payload, timeout);
@@ -244,10 +245,11 @@ record JetStreamReader(
         return JsonText.line(request.put("offset", offset).put("limit", ACCOUNTS_PER_PAGE));
     }
 
-    private static JsonNode parsePage(ServerState server, String text, StreamBook streams, Collection<Gap> failures) {
+    private static JsonNode parsePage(
+            ServerState server, String text, StreamCollector streams, Collection<Gap> failures) {
         JsonNode page;
         try {
-            page = JetStreamAnswer.read(new StringReader(text), server.name(), streams::add);
+            page = JszParser.parse(new StringReader(text), server.name(), streams::add);
         } catch (IOException e) {
             failures.add(
                     Gap.ofServer(server.name(), "its answer about JetStream is not from a nats-server, or is cut off"));
@@ -269,7 +271,7 @@ record JetStreamReader(
     private Reply requestJsz(Lock lock, ServerState server, String payload, Duration timeout) throws QueryFault {
         lock.lock();
         try {
-            return ServerAnswer.ask(system, server, "JSZ", payload, timeout);
+            return ServerReplyParser.request(system, server, "JSZ", payload, timeout);
         } finally {
             lock.unlock();
         }
@@ -282,7 +284,7 @@ record JetStreamReader(
         if (remaining.isNegative() || remaining.isZero()) {
             return MISSING;
         }
-        return ServerAnswer.ask(system, server, endpoint, payload, Timeouts.min(remaining, timeouts.answer()))
+        return ServerReplyParser.request(system, server, endpoint, payload, Timeouts.min(remaining, timeouts.request()))
                 .tree()
                 .path("data");
     }
@@ -293,7 +295,7 @@ record JetStreamReader(
      */
     private JsonNode readMetaRaftGroup(ServerState server, JsonNode meta, List<ServerName> responding, Instant deadline)
             throws QueryFault {
-        ServerName leader = GroupReader.leader(meta);
+        ServerName leader = RaftGroupParser.parseLeader(meta);
         boolean hasLeader = leader != null && responding.contains(leader);
         boolean hasPendingEntries =
                 meta.path("snapshot").path("pending_entries").asLong() > 0;

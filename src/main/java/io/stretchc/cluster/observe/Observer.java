@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Ping all servers over the system account, to find out which are running.
  *   <li>Request each server's JetStream state and replicas ({@link JetStreamReader}).
- *   <li>For accounts with credentials, list the streams that the meta leader knows ({@link AccountLists}).
- *   <li>Check whether lagging members keep up with their leaders ({@link LaterLook}).
+ *   <li>For accounts with credentials, list the streams that the meta leader knows ({@link AccountLister}).
+ *   <li>Check whether lagging members keep up with their leaders ({@link CatchUpProbe}).
  * </ol>
  *
  * <p>What cannot be observed is recorded as a {@link Gap}. Only a cluster that cannot be queried at all causes an
@@ -47,8 +47,8 @@ public final class Observer {
     private final ClusterQuery system;
     private final SortedMap<String, ClusterQuery> accounts;
     private final InstantSource clock;
-    private boolean configurations = true;
-    private Timeouts patience;
+    private boolean readsConfigurations = true;
+    private Timeouts timeouts;
 
     /**
      * Creates an observer.
@@ -57,10 +57,10 @@ public final class Observer {
      * @param accounts connections to other accounts, by name
      */
     public Observer(
-            ClusterQuery system, SortedMap<String, ClusterQuery> accounts, Timeouts patience, InstantSource clock) {
+            ClusterQuery system, SortedMap<String, ClusterQuery> accounts, Timeouts timeouts, InstantSource clock) {
         this.system = system;
         this.accounts = new TreeMap<>(accounts);
-        this.patience = patience;
+        this.timeouts = timeouts;
         this.clock = clock;
     }
 
@@ -69,7 +69,7 @@ public final class Observer {
      * per server) and the consumers without a reachable replica (one request per degraded stream).
      */
     public Observer withoutConfigurations() {
-        configurations = false;
+        readsConfigurations = false;
         return this;
     }
 
@@ -80,26 +80,28 @@ public final class Observer {
      * does not wait.
      */
     public ClusterSnapshot observe(Expected expected) throws QueryFault {
-        ClusterSnapshot seen = timed(expected);
+        ClusterSnapshot snapshot = observeAndAdaptTimeouts(expected);
         // How long the meta leader's last heartbeats still vouch for servers that did not respond.
-        Duration doubt = seen.meta().members().stream()
+        Duration heartbeatValidity = snapshot.meta().members().stream()
                 .filter(m -> m.name() != null
-                        && seen.server(m.name()).filter(s -> !s.greetedOnly()).isEmpty())
-                .map(m -> seen.meta().countsOn(m))
+                        && snapshot.server(m.name())
+                                .filter(s -> !s.greetedOnly())
+                                .isEmpty())
+                .map(m -> snapshot.meta().remainingHeartbeatValidity(m))
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
-        if (doubt.isZero()) {
-            return seen;
+        if (heartbeatValidity.isZero()) {
+            return snapshot;
         }
-        boolean elsewhere = system.switchServer();
-        if (configurations) {
-            system.pause(doubt);
+        boolean hasSwitched = system.switchServer();
+        if (readsConfigurations) {
+            system.pause(heartbeatValidity);
         }
-        if (!elsewhere && !configurations) {
-            return seen;
+        if (!hasSwitched && !readsConfigurations) {
+            return snapshot;
         }
-        ClusterSnapshot again = timed(expected);
-        return again.servers().size() < seen.servers().size() ? seen : again;
+        ClusterSnapshot secondSnapshot = observeAndAdaptTimeouts(expected);
+        return secondSnapshot.servers().size() < snapshot.servers().size() ? snapshot : secondSnapshot;
     }
 
     /** Returns whether a server reports its accounts, and the given one is not among them. */
@@ -110,105 +112,114 @@ public final class Observer {
     }
 
     /** Observes once. If a request timed out, shortens the timeouts, so that later observations are not as slow. */
-    private ClusterSnapshot timed(Expected expected) throws QueryFault {
-        Instant begun = clock.instant();
-        ClusterSnapshot seen = look(expected);
-        if (Duration.between(begun, clock.instant()).compareTo(patience.answer()) > 0) {
-            patience = patience.shorter();
+    private ClusterSnapshot observeAndAdaptTimeouts(Expected expected) throws QueryFault {
+        Instant start = clock.instant();
+        ClusterSnapshot snapshot = observeOnce(expected);
+        if (Duration.between(start, clock.instant()).compareTo(timeouts.request()) > 0) {
+            timeouts = timeouts.shortened();
         }
-        return seen;
+        return snapshot;
     }
 
-    private ClusterSnapshot look(Expected expected) throws QueryFault {
+    private ClusterSnapshot observeOnce(Expected expected) throws QueryFault {
         var gaps = new ConcurrentLinkedQueue<Gap>();
-        List<ServerState> answered = rollCall(expected, gaps);
-        if (answered.isEmpty()) {
-            throw nobody();
+        List<ServerState> responding = pingAll(expected, gaps);
+        if (responding.isEmpty()) {
+            throw diagnoseNoReplies();
         }
-        List<Doorkeeper> doors = system.doorkeepers();
-        answered.addAll(late(others(doors, answered), expected, gaps));
-        expected.missing(answered).forEach(name -> gaps.add(Gap.ofServer(name, "did not answer")));
+        List<Doorkeeper> greetings = system.doorkeepers();
+        responding.addAll(queryDirectly(findUnanswered(greetings, responding), expected, gaps));
+        expected.findMissing(responding).forEach(name -> gaps.add(Gap.ofServer(name, "did not answer")));
         String connectedId = system.serverId();
-        String cluster = expected.cluster(answered, s -> s.now().id().equals(connectedId));
-        String domain = domain(answered, cluster);
+        String cluster = expected.selectCluster(responding, s -> s.now().id().equals(connectedId));
+        String domain = findDomain(responding, cluster);
 
         var reader = new JetStreamReader(
                 system,
-                patience,
+                timeouts,
                 clock,
-                configurations,
+                readsConfigurations,
                 cluster,
                 domain,
                 gaps,
                 new ReentrantReadWriteLock(/* fair= */ true));
-        var firstReading = new StreamBook();
-        var reports = new ArrayList<>(withoutStoppedServers(reader.readAll(answered, firstReading)));
+        var firstReading = new StreamCollector();
+        var reports = new ArrayList<>(withoutStoppedServers(reader.readAll(responding, firstReading)));
 
-        boolean hasMetaLeader =
-                !GroupReader.meta(reports, domain).now().claims().isEmpty();
+        boolean hasMetaLeader = !RaftGroupParser.assembleMetaGroup(reports, domain)
+                .now()
+                .claims()
+                .isEmpty();
         Set<String> peers = reports.stream().map(r -> r.state().peer()).collect(Collectors.toSet());
-        AccountLists.ReplicaSource readAgain = () -> {
-            var secondReading = new StreamBook();
+        AccountLister.ReplicaSource readAgain = () -> {
+            var secondReading = new StreamCollector();
             reports.clear(); // a server that replied completely before may fail to do so now
-            reports.addAll(withoutStoppedServers(reader.readAll(answered, secondReading)));
+            reports.addAll(withoutStoppedServers(reader.readAll(responding, secondReading)));
             return secondReading;
         };
-        AccountLists.Result result = new AccountLists(accounts, patience, hasMetaLeader)
-                .read(firstReading, hasMetaLeader && configurations ? peers : null, gaps, readAgain);
+        AccountLister.Result result = new AccountLister(accounts, timeouts, hasMetaLeader)
+                .read(firstReading, hasMetaLeader && readsConfigurations ? peers : null, gaps, readAgain);
         gaps.addAll(result.replicas().gaps());
-        Listed listed = result.listed();
-        if (listed.beyond(result.replicas())) {
-            listed = listed.without(reader.readConnectedClusters(answered));
+        StreamListing listed = result.listed();
+        if (listed.hasStreamsMissingFrom(result.replicas())) {
+            listed = listed.without(reader.readConnectedClusters(responding));
         }
 
-        var servers = new ArrayList<>(reports.stream().map(Seen::state).toList());
-        servers.addAll(apart(others(doors, answered), expected, gaps));
-        List<StreamState> streams = result.replicas().states(listed);
+        var servers = new ArrayList<>(reports.stream().map(ServerReport::state).toList());
+        servers.addAll(recordUnreachable(findUnanswered(greetings, responding), expected, gaps));
+        List<StreamState> streams = result.replicas().toStates(listed);
         var snapshot = new ClusterSnapshot(
-                cluster, domain, servers, GroupReader.meta(reports, domain), streams, List.copyOf(gaps));
-        return new LaterLook(system, patience).probe(snapshot);
+                cluster,
+                domain,
+                servers,
+                RaftGroupParser.assembleMetaGroup(reports, domain),
+                streams,
+                List.copyOf(gaps));
+        return new CatchUpProbe(system, timeouts).probe(snapshot);
     }
 
-    private List<Seen> withoutStoppedServers(List<Seen> reports) {
+    private List<ServerReport> withoutStoppedServers(List<ServerReport> reports) {
         return reports.stream().filter(r -> !system.gone(r.state().now().id())).toList();
     }
 
     /** Returns the distinct servers that sent a greeting but did not reply to the ping. */
-    private static List<Doorkeeper> others(List<Doorkeeper> doors, List<ServerState> answered) {
+    private static List<Doorkeeper> findUnanswered(List<Doorkeeper> greetings, List<ServerState> responding) {
         var ids = new TreeSet<>(Set.of(""));
-        answered.forEach(a -> ids.add(a.now().id()));
-        return doors.stream().filter(d -> ids.add(d.id())).toList();
+        responding.forEach(a -> ids.add(a.now().id()));
+        return greetings.stream().filter(d -> ids.add(d.id())).toList();
     }
 
     /**
      * Records servers that send a greeting but are not reachable through the cluster: they belong to another cluster,
      * or are partitioned from this one. Their start time and JetStream state are unknown.
      */
-    private static List<ServerState> apart(List<Doorkeeper> doors, Expected expected, Collection<Gap> gaps) {
-        var apart = new ArrayList<ServerState>();
-        for (Doorkeeper door : doors) {
-            String name = door.name().isEmpty() ? door.id() : door.name();
+    private static List<ServerState> recordUnreachable(
+            List<Doorkeeper> greetings, Expected expected, Collection<Gap> gaps) {
+        var unreachable = new ArrayList<ServerState>();
+        for (Doorkeeper greeting : greetings) {
+            String name = greeting.name().isEmpty() ? greeting.id() : greeting.name();
             gaps.add(Gap.ofServer(
                     new ServerName(name),
-                    "it accepts connections and claims to be in cluster " + Messages.of(door.cluster())
+                    "it accepts connections and claims to be in cluster " + Messages.of(greeting.cluster())
                             + ", but does not answer through the cluster that was asked"));
             JsonNode server = JsonNodeFactory.instance
                     .objectNode()
-                    .put("id", door.id())
+                    .put("id", greeting.id())
                     .put("name", name)
-                    .put("ver", door.version())
-                    .put("cluster", door.cluster());
-            ServerAnswer.read(server, MissingNode.getInstance(), expected, gaps).ifPresent(apart::add);
+                    .put("ver", greeting.version())
+                    .put("cluster", greeting.cluster());
+            ServerReplyParser.parseServer(server, MissingNode.getInstance(), expected, gaps)
+                    .ifPresent(unreachable::add);
         }
-        return apart;
+        return unreachable;
     }
 
     /**
      * Finds out why no server replied to the ping. A server tells every user its account, so a timeout of that request
      * means that the connected server itself is unresponsive, for example suspended.
      */
-    private QueryFault nobody() throws QueryFault {
-        ClusterQuery.Reply reply = system.ask("$SYS.REQ.USER.INFO", "", patience.answer());
+    private QueryFault diagnoseNoReplies() throws QueryFault {
+        ClusterQuery.Reply reply = system.ask("$SYS.REQ.USER.INFO", "", timeouts.request());
         if (reply instanceof ClusterQuery.Reply.TimedOut) {
             return QueryFault.lost(
                     "No server answers, not even the connected one. It may be suspended or cut off, or the login may"
@@ -224,7 +235,7 @@ public final class Observer {
     }
 
     /** Returns the JetStream domain of a cluster, or null. */
-    static @Nullable String domain(Collection<ServerState> servers, String cluster) {
+    static @Nullable String findDomain(Collection<ServerState> servers, String cluster) {
         return servers.stream()
                 .filter(s -> s.cluster().equals(cluster))
                 .flatMap(s -> Stream.ofNullable(s.domain()))
@@ -236,16 +247,16 @@ public final class Observer {
      * Pings all servers. The wait does not end with the last expected server, because unexpected ones matter too: an
      * arbiter, another cluster, or a second process with the same name. It ends early only for a standalone server.
      */
-    private List<ServerState> rollCall(Expected expected, Collection<Gap> gaps) throws QueryFault {
-        List<String> answers = system.askAll(
+    private List<ServerState> pingAll(Expected expected, Collection<Gap> gaps) throws QueryFault {
+        List<String> replies = system.askAll(
                 "$SYS.REQ.SERVER.PING",
                 "",
-                patience.quiet(),
-                patience.census(),
-                a -> expected.sites().size() < 2 && ServerAnswer.alone(a));
+                timeouts.quiet(),
+                timeouts.ping(),
+                a -> expected.sites().size() < 2 && ServerReplyParser.isStandalone(a));
         var byId = new TreeMap<String, ServerState>();
-        for (String text : answers) {
-            Optional<ServerState> server = answer(JsonText.tree(text), expected, gaps);
+        for (String text : replies) {
+            Optional<ServerState> server = parseServer(JsonText.tree(text), expected, gaps);
             if (server.isEmpty()) {
                 gaps.add(Gap.ofCensus("an answer is not from a nats-server"));
             }
@@ -254,20 +265,22 @@ public final class Observer {
         return new ArrayList<>(byId.values());
     }
 
-    private static Optional<ServerState> answer(JsonNode answer, Expected expected, Collection<Gap> gaps) {
-        return ServerAnswer.read(answer.path("server"), answer.path("statsz"), expected, gaps);
+    private static Optional<ServerState> parseServer(JsonNode reply, Expected expected, Collection<Gap> gaps) {
+        return ServerReplyParser.parseServer(reply.path("server"), reply.path("statsz"), expected, gaps);
     }
 
     /**
      * Queries the servers that sent a greeting but missed the ping, as happens behind a busy link. This costs no time
      * for a partitioned server: the connected one reports at once that there are no responders.
      */
-    private List<ServerState> late(List<Doorkeeper> doors, Expected expected, Collection<Gap> gaps) throws QueryFault {
+    private List<ServerState> queryDirectly(List<Doorkeeper> greetings, Expected expected, Collection<Gap> gaps)
+            throws QueryFault {
         var tasks = new ArrayList<Callable<JsonNode>>();
-        doors.forEach(d -> tasks.add(() -> system.ask(ServerAnswer.subject(d.id(), "STATSZ"), "", patience.known())
-                .tree()));
-        return JetStreamReader.runInParallel(tasks, doors.size()).stream()
-                .flatMap(a -> answer(a, expected, gaps).stream())
+        greetings.forEach(d -> tasks.add(
+                () -> system.ask(ServerReplyParser.endpointSubject(d.id(), "STATSZ"), "", timeouts.shortRequest())
+                        .tree()));
+        return JetStreamReader.runInParallel(tasks, greetings.size()).stream()
+                .flatMap(a -> parseServer(a, expected, gaps).stream())
                 .toList();
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Translates a VARZ reply into settings with the keys of a configuration file. Servers do not report users,
  * permissions, secrets or certificate files (2.9 to 2.15).
  */
-record ReportedSettings(JsonNode varz, ObjectNode out) {
+record ReportedSettings(JsonNode varz, ObjectNode settings) {
     /** Top-level settings that have the same name and value in VARZ and in a configuration file. */
     private static final List<String> UNCHANGED = List.of(
             "server_name",
@@ -44,7 +44,7 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
         if (!varz.path("server_name").isTextual()) {
             return null;
         }
-        ObjectNode settings = new ReportedSettings(varz, JsonNodeFactory.instance.objectNode()).all();
+        ObjectNode settings = new ReportedSettings(varz, JsonNodeFactory.instance.objectNode()).translate();
         accounts.forEach((name, jetstream) -> {
             ObjectNode account = settings.withObjectProperty("accounts").putObject(name);
             if (jetstream) {
@@ -55,77 +55,77 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
     }
 
     /** Returns whether the server runs in operator mode, where accounts are not part of the configuration. */
-    static boolean operated(JsonNode varz) {
+    static boolean isOperatorMode(JsonNode varz) {
         return varz.path("trusted_operators_jwt").size()
                         + varz.path("trusted_operators_claim").size()
                 > 0;
     }
 
-    private ObjectNode all() {
-        copyAll(varz, out, UNCHANGED);
-        copySetting(varz, "tags", out, "server_tags");
-        client();
-        time(varz, out, "ping_interval");
-        time(varz, out, "write_deadline");
+    private ObjectNode translate() {
+        copyAll(varz, settings, UNCHANGED);
+        copySetting(varz, "tags", settings, "server_tags");
+        addClientAddress();
+        addDuration(varz, settings, "ping_interval");
+        addDuration(varz, settings, "write_deadline");
         for (String scheme : List.of("http", "https")) {
             if (varz.path(scheme + "_port").asInt() > 0) {
-                out.put(scheme, address(varz.path("http_host").asText(), varz.path(scheme + "_port")));
+                settings.put(scheme, address(varz.path("http_host").asText(), varz.path(scheme + "_port")));
             }
         }
-        if (operated(varz)) {
-            out.put("operator", "reported");
+        if (isOperatorMode(varz)) {
+            settings.put("operator", "reported");
         }
-        encryption(varz, out);
-        jetstream(varz.path("jetstream").path("config"));
-        LISTENERS.forEach((name, setting) -> listener(varz.path(name), setting));
-        return out;
+        addTls(varz, settings);
+        addJetStream(varz.path("jetstream").path("config"));
+        LISTENERS.forEach((name, setting) -> addListener(varz.path(name), setting));
+        return settings;
     }
 
     /**
      * Adds the client address. A server with {@code client_advertise} reports only the advertised address. That case is
      * recognised by a host name, or by monitoring that listens on all interfaces while the client address does not.
      */
-    private void client() {
+    private void addClientAddress() {
         String host = varz.path("host").asText(ANY_HOST);
         boolean isHostName = !host.contains(":") && !host.matches("[0-9.]*");
         boolean monitorsOnAllInterfaces = varz.path("http_host").asText().equals(ANY_HOST);
-        boolean announced = isHostName || (!host.equals(ANY_HOST) && monitorsOnAllInterfaces);
-        out.put("listen", address(announced ? ANY_HOST : host, varz.path("port")));
-        if (announced) {
-            out.put("client_advertise", address(host, varz.path("port")));
+        boolean isAdvertised = isHostName || (!host.equals(ANY_HOST) && monitorsOnAllInterfaces);
+        settings.put("listen", address(isAdvertised ? ANY_HOST : host, varz.path("port")));
+        if (isAdvertised) {
+            settings.put("client_advertise", address(host, varz.path("port")));
         }
     }
 
-    private void jetstream(JsonNode config) {
+    private void addJetStream(JsonNode config) {
         if (!config.has("store_dir")) {
             return;
         }
-        ObjectNode jetstream = out.putObject("jetstream");
+        ObjectNode jetstream = settings.putObject("jetstream");
         jetstream.put("store_dir", config.path("store_dir").asText().replaceFirst("/jetstream$", ""));
         copyAll(config, jetstream, List.of("domain", "unique_tag"));
-        time(config, jetstream, "sync_interval");
+        addDuration(config, jetstream, "sync_interval");
         if (config.path("sync_always").asBoolean()) {
             jetstream.put("sync_interval", "always");
         }
-        size(config.path("max_memory"), jetstream, "max_memory_store");
-        size(config.path("max_storage"), jetstream, "max_file_store");
+        addSize(config.path("max_memory"), jetstream, "max_memory_store");
+        addSize(config.path("max_storage"), jetstream, "max_file_store");
     }
 
     /** Adds a size limit if it is a round number. Other values are defaults that the server derived from free space. */
-    private static void size(JsonNode limit, ObjectNode to, String name) {
+    private static void addSize(JsonNode limit, ObjectNode to, String name) {
         long bytes = limit.asLong();
         if (bytes > 0 && (bytes % 1_000_000 == 0 || bytes % (1 << 20) == 0)) {
             to.put(name, bytes);
         }
     }
 
-    private void listener(JsonNode config, String setting) {
+    private void addListener(JsonNode config, String setting) {
         JsonNode port = config.path(config.has("cluster_port") ? "cluster_port" : "port");
         boolean listens = port.asInt() > 0;
         if (!listens && config.path("remotes").isEmpty()) {
             return;
         }
-        ObjectNode block = out.putObject(setting);
+        ObjectNode block = settings.putObject(setting);
         if (listens) {
             block.put(
                     "listen",
@@ -133,27 +133,27 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
         }
         copyAll(config, block, List.of("name", "pool_size", "advertise", "no_tls"));
         copySetting(config, "reject_unknown", block, "reject_unknown_cluster");
-        encryption(config, block);
-        addresses(config.path("urls"), block, "routes");
+        addTls(config, block);
+        addUrls(config.path("urls"), block, "routes");
         for (JsonNode gateway : config.path("gateways")) {
             ObjectNode entry = block.withArray("gateways").addObject();
             copySetting(gateway, "name", entry, "name");
-            addresses(gateway.path("urls"), entry, "urls");
+            addUrls(gateway.path("urls"), entry, "urls");
         }
         for (JsonNode remote : config.path("remotes")) {
             ObjectNode entry = block.withArray("remotes").addObject();
             copySetting(remote, "local_account", entry, "account");
-            addresses(remote.path("urls"), entry, "urls");
+            addUrls(remote.path("urls"), entry, "urls");
         }
     }
 
-    private static void encryption(JsonNode config, ObjectNode to) {
+    private static void addTls(JsonNode config, ObjectNode to) {
         if (config.path("tls_required").asBoolean()) {
             to.putObject("tls").put("verify", config.path("tls_verify").asBoolean());
         }
     }
 
-    private static void addresses(JsonNode from, ObjectNode to, String name) {
+    private static void addUrls(JsonNode from, ObjectNode to, String name) {
         if (!from.isEmpty()) {
             ArrayNode list = to.putArray(name);
             from.forEach(a -> list.add("nats://" + a.asText()));
@@ -170,7 +170,7 @@ record ReportedSettings(JsonNode varz, ObjectNode out) {
         }
     }
 
-    private static void time(JsonNode from, ObjectNode to, String name) {
+    private static void addDuration(JsonNode from, ObjectNode to, String name) {
         if (from.path(name).asLong() > 0) {
             to.put(name, from.path(name).asLong() / 1_000_000 + "ms");
         }

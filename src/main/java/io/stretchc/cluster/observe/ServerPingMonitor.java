@@ -17,55 +17,55 @@ import java.util.function.LongSupplier;
  */
 public final class ServerPingMonitor implements ClusterQuery {
     private static final String PING = "$SYS.REQ.SERVER.PING";
-    private static final String TO_ONE = "$SYS.REQ.SERVER.";
-    private static final Duration EVERY = Duration.ofMillis(200);
-    private static final Duration FIRST = Duration.ofMillis(400);
-    private static final Duration LATELY = Duration.ofMillis(800);
-    private static final Duration NOBODY = Duration.ofSeconds(3);
+    private static final String SERVER_PREFIX = "$SYS.REQ.SERVER.";
+    private static final Duration PING_INTERVAL = Duration.ofMillis(200);
+    private static final Duration INITIAL_WAIT = Duration.ofMillis(400);
+    private static final Duration REPLY_VALIDITY = Duration.ofMillis(800);
+    private static final Duration NO_REPLY_TIMEOUT = Duration.ofSeconds(3);
     /** A server that has just stopped counts as a member for some seconds, and reconnecting takes some too. */
-    private static final Duration MISSED = Duration.ofSeconds(5);
+    private static final Duration SWITCH_AFTER = Duration.ofSeconds(5);
 
     /** Requests to switch servers that are closer together than this belong to one period of missed replies. */
-    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration MISS_PERIOD_GAP = Duration.ofSeconds(2);
 
-    private static final Duration KNOCK = Duration.ofMillis(100);
-    private static final long LOOK_MILLIS = 20;
+    private static final Duration LIVENESS_TIMEOUT = Duration.ofMillis(100);
+    private static final long POLL_MILLIS = 20;
 
     private final ClusterQuery system;
     private final LongSupplier nanos;
-    private final Map<String, Heard> heard = new HashMap<>();
-    private final Ongoing asking;
-    private boolean doorsSeen;
+    private final Map<String, PingReply> repliesById = new HashMap<>();
+    private final Ongoing pinging;
+    private boolean greetingsConsumed;
 
     /** When replies last started to arrive after a pause. All ping replies queue behind a large reply. */
-    private long begun;
+    private long repliesStartedAt;
 
-    private long newest;
+    private long lastReplyAt;
     private long missedSince;
-    private long missedAt;
+    private long lastMissAt;
 
-    private record Heard(long at, String answer) {}
+    private record PingReply(long receivedAt, String text) {}
 
     /** Starts pinging. */
     public ServerPingMonitor(ClusterQuery system, LongSupplier nanos) throws QueryFault {
         this.system = system;
         this.nanos = nanos;
-        this.begun = nanos.getAsLong();
-        this.newest = begun;
-        this.asking = system.keepAsking(PING, EVERY, this::hear);
+        this.repliesStartedAt = nanos.getAsLong();
+        this.lastReplyAt = repliesStartedAt;
+        this.pinging = system.keepAsking(PING, PING_INTERVAL, this::recordReply);
     }
 
-    private void hear(String text) {
+    private void recordReply(String text) {
         String id = JsonText.tree(text).path("server").path("id").asText("");
         if (!id.isEmpty()) {
-            synchronized (heard) {
+            synchronized (repliesById) {
                 long now = nanos.getAsLong();
-                if (now - newest > LATELY.toNanos()) {
-                    begun = now;
+                if (now - lastReplyAt > REPLY_VALIDITY.toNanos()) {
+                    repliesStartedAt = now;
                 }
-                newest = now;
-                heard.put(id, new Heard(now, text));
-                heard.notifyAll();
+                lastReplyAt = now;
+                repliesById.put(id, new PingReply(now, text));
+                repliesById.notifyAll();
             }
         }
     }
@@ -76,16 +76,17 @@ public final class ServerPingMonitor implements ClusterQuery {
         if (!subject.equals(PING)) {
             return system.askAll(subject, payload, quiet, deadline);
         }
-        synchronized (heard) {
-            long end = nanos.getAsLong() + NOBODY.toNanos();
+        synchronized (repliesById) {
+            long end = nanos.getAsLong() + NO_REPLY_TIMEOUT.toNanos();
             try {
-                while (nanos.getAsLong() < begun + FIRST.toNanos() || (wanting() && nanos.getAsLong() < end)) {
-                    heard.wait(LOOK_MILLIS);
+                while (nanos.getAsLong() < repliesStartedAt + INITIAL_WAIT.toNanos()
+                        || (isAwaitingReplies() && nanos.getAsLong() < end)) {
+                    repliesById.wait(POLL_MILLIS);
                 }
             } catch (InterruptedException e) {
                 throw Threads.interrupted(QueryFault.lost("Interrupted while asking the servers."));
             }
-            return lately();
+            return recentReplies();
         }
     }
 
@@ -93,19 +94,19 @@ public final class ServerPingMonitor implements ClusterQuery {
      * Returns whether there is no recent reply or, in the first observation, a server that sent a greeting has not
      * replied yet. A busy server can be slow.
      */
-    private boolean wanting() {
-        return lately().isEmpty()
-                || (!doorsSeen
+    private boolean isAwaitingReplies() {
+        return recentReplies().isEmpty()
+                || (!greetingsConsumed
                         && system.doorkeepers().stream()
-                                .anyMatch(d -> !d.id().isEmpty() && !heard.containsKey(d.id())));
+                                .anyMatch(d -> !d.id().isEmpty() && !repliesById.containsKey(d.id())));
     }
 
-    private List<String> lately() {
-        long from = nanos.getAsLong() - LATELY.toNanos();
-        return heard.values().stream()
-                .filter(h -> h.at() >= from)
-                .sorted(Comparator.comparingLong(Heard::at))
-                .map(Heard::answer)
+    private List<String> recentReplies() {
+        long from = nanos.getAsLong() - REPLY_VALIDITY.toNanos();
+        return repliesById.values().stream()
+                .filter(h -> h.receivedAt() >= from)
+                .sorted(Comparator.comparingLong(PingReply::receivedAt))
+                .map(PingReply::text)
                 .toList();
     }
 
@@ -116,20 +117,20 @@ public final class ServerPingMonitor implements ClusterQuery {
      */
     @Override
     public Reply ask(String subject, String payload, Duration deadline) throws QueryFault {
-        if (!subject.startsWith(TO_ONE)) {
+        if (!subject.startsWith(SERVER_PREFIX)) {
             return system.ask(subject, payload, deadline);
         }
-        String id = subject.substring(TO_ONE.length()).replaceFirst("\\..*", "");
-        Reply reply = system.ask(subject, payload, deadline, () -> died(id));
+        String id = subject.substring(SERVER_PREFIX.length()).replaceFirst("\\..*", "");
+        Reply reply = system.ask(subject, payload, deadline, () -> checkStopped(id));
         if (reply instanceof Reply.NobodyThere) {
-            died(id);
+            checkStopped(id);
         }
         return reply instanceof Reply.TimedOut && gone(id) ? new Reply.NobodyThere() : reply;
     }
 
-    private boolean died(String id) {
+    private boolean checkStopped(String id) {
         try {
-            if (system.ask(TO_ONE + id + ".STATSZ", "", KNOCK) instanceof Reply.NobodyThere) {
+            if (system.ask(SERVER_PREFIX + id + ".STATSZ", "", LIVENESS_TIMEOUT) instanceof Reply.NobodyThere) {
                 forget(id);
             }
         } catch (QueryFault e) {
@@ -139,25 +140,25 @@ public final class ServerPingMonitor implements ClusterQuery {
     }
 
     private void forget(String id) {
-        synchronized (heard) {
-            heard.remove(id);
+        synchronized (repliesById) {
+            repliesById.remove(id);
         }
     }
 
     @Override
     public boolean gone(String serverId) {
-        synchronized (heard) {
-            return !heard.containsKey(serverId);
+        synchronized (repliesById) {
+            return !repliesById.containsKey(serverId);
         }
     }
 
     /** Returns the greetings only on the first call, since they date from when the connection was made. */
     @Override
     public List<Doorkeeper> doorkeepers() {
-        if (doorsSeen) {
+        if (greetingsConsumed) {
             return List.of();
         }
-        doorsSeen = true;
+        greetingsConsumed = true;
         return system.doorkeepers();
     }
 
@@ -175,21 +176,21 @@ public final class ServerPingMonitor implements ClusterQuery {
     @Override
     public boolean switchServer() throws QueryFault {
         long now = nanos.getAsLong();
-        if (missedAt == 0 || now - missedAt > AGAIN.toNanos()) {
+        if (lastMissAt == 0 || now - lastMissAt > MISS_PERIOD_GAP.toNanos()) {
             missedSince = now;
         }
-        missedAt = now;
-        if (now - missedSince < MISSED.toNanos()) {
+        lastMissAt = now;
+        if (now - missedSince < SWITCH_AFTER.toNanos()) {
             return false;
         }
-        missedAt = 0;
+        lastMissAt = 0;
         system.switchServer();
         return false; // replies through the new server arrive during later observations
     }
 
     @Override
     public void close() {
-        asking.close();
+        pinging.close();
         system.close();
     }
 }

@@ -45,7 +45,7 @@ record ServerReplies(
                 identity, /* hasAllStreams= */ false, jsz, MISSING, new TreeMap<>(), null, MISSING, null);
     }
 
-    Seen toReport() {
+    ServerReport toReport() {
         JsonNode data = jsz.path("data");
         JsonNode meta = data.path("meta_cluster");
         var usage = new Usage(
@@ -58,11 +58,11 @@ record ServerReplies(
                 identity.now().started(),
                 varz.path("config_digest").textValue(),
                 varz.path("config_load_time").textValue(),
-                meta.isMissingNode() ? null : GroupReader.view(meta, metaLog),
+                meta.isMissingNode() ? null : RaftGroupParser.parseMetaView(meta, metaLog),
                 usage,
                 ReportedSettings.of(varz, accounts),
                 links());
-        return new Seen(identity.with(jetStreamState(), now), meta);
+        return new ServerReport(identity.with(jetStreamState(), now), meta);
     }
 
     private JetStream jetStreamState() {
@@ -83,12 +83,12 @@ record ServerReplies(
         long slowLinks = slowConsumers.path("routes").asLong()
                 + slowConsumers.path("gateways").asLong();
         return new Links(
-                pinged.at(),
+                pinged.serverTime(),
                 pinged.routes(),
                 pinged.gateways(),
                 leafNodes,
                 firstExpiry,
                 slowLinks,
-                ServerAnswer.trips(routes));
+                ServerReplyParser.parseRoundTrips(routes));
     }
 }

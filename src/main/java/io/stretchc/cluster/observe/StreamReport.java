@@ -11,30 +11,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * One server's report about a stream of which it has a replica.
  *
- * @param leads whether the server claims to be the leader; what it says about other servers' leadership is ignored
+ * @param isLeader whether the server claims to be the leader; what it says about other servers' leadership is ignored
  * @param members the members as this server sees them, including itself
  * @param origins the streams that it mirrors or sources
- * @param changing what a membership change is waiting for; null if none is reported
+ * @param pendingChange what a membership change is waiting for; null if none is reported
  */
 record StreamReport(
         String account,
         String name,
-        boolean leads,
+        boolean isLeader,
         StreamConfig config,
         List<Member> members,
-        StreamState.Copy copy,
+        StreamState.Copy replica,
         List<ConsumerReport> consumers,
         List<StreamState.Origin> origins,
-        @Nullable String changing) {
+        @Nullable String pendingChange) {
     ServerName server() {
-        return copy.server();
+        return replica.server();
     }
 
     /**
      * One server's report about a consumer.
      *
      * @param state has a position only if this server is the consumer's leader
-     * @param at the position of this server's replica
+     * @param position the position of this server's replica
      */
-    record ConsumerReport(ConsumerState state, ConsumerState.Now at) {}
+    record ConsumerReport(ConsumerState state, ConsumerState.Now position) {}
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param missing expected servers that did not respond
  * @param strangers servers of this cluster that the topology does not declare; empty without a topology
  * @param doubles names that more than one process uses; their peers take these processes for one member
- * @param foreign clusters that responded instead of this one, or that only share its addresses; the empty name stands
+ * @param foreignClusters clusters that responded instead of this one, or that only share its addresses; the empty name stands
  *     for servers outside any cluster
  * @param connected other clusters that are connected to this one by gateways or leaf nodes
  * @param cutOff servers of this cluster that accept connections but are not reachable through it
@@ -32,7 +32,7 @@ public record Census(
         List<ServerName> missing,
         List<ServerName> strangers,
         List<ServerName> doubles,
-        List<String> foreign,
+        List<String> foreignClusters,
         List<String> connected,
         List<ServerName> cutOff,
         List<ServerName> claims,
@@ -41,72 +41,75 @@ public record Census(
      * The servers that a topology expects.
      *
      * @param servers the regular servers, which must run
-     * @param reserves arbiters, stand-ins and replacements, which may run
+     * @param standbys arbiters, stand-ins and replacements, which may run
      */
-    public record Roll(String cluster, List<ServerName> servers, List<ServerName> reserves) {
+    public record Roll(String cluster, List<ServerName> servers, List<ServerName> standbys) {
         /** Returns null for a topology of one standalone server. */
         public static @Nullable Roll of(ResolvedTopology topology) {
-            ClusterModel c = topology.backbone();
-            return c.lone()
+            ClusterModel backbone = topology.backbone();
+            return backbone.lone()
                     ? null
-                    : new Roll(c.name(), ServerModel.names(c.servers()), ServerModel.names(c.reserves()));
+                    : new Roll(
+                            backbone.name(),
+                            ServerModel.names(backbone.servers()),
+                            ServerModel.names(backbone.reserves()));
         }
     }
 
     /**
      * Takes the census of a snapshot.
      *
-     * @param roll the expected servers; null without a topology, in which case only unconnected clusters are foreign
+     * @param expectedServers the expected servers; null without a topology, in which case only unconnected clusters are foreign
      */
-    public static Census of(ClusterSnapshot snapshot, @Nullable Roll roll) {
-        String cluster = roll == null ? snapshot.cluster() : roll.cluster();
+    public static Census of(ClusterSnapshot snapshot, @Nullable Roll expectedServers) {
+        String cluster = expectedServers == null ? snapshot.cluster() : expectedServers.cluster();
         var names = new TreeSet<ServerName>();
-        var doubles = new TreeSet<ServerName>();
-        var apart = new TreeSet<String>();
+        var duplicates = new TreeSet<ServerName>();
+        var foreign = new TreeSet<String>();
         var connected = new TreeSet<String>();
-        var cutOff = new TreeSet<ServerName>();
+        var partitioned = new TreeSet<ServerName>();
         var versions = new TreeSet<ServerVersion>();
         for (ServerState server : snapshot.servers()) {
             if (!server.cluster().equals(cluster)) {
                 if (server.greetedOnly()) {
-                    apart.add(server.cluster());
+                    foreign.add(server.cluster());
                 } else {
                     connected.add(server.cluster());
                 }
                 continue;
             }
             if (!names.add(server.name())) {
-                doubles.add(server.name());
+                duplicates.add(server.name());
             }
-            if (server.greetedOnly() && !snapshot.meta().hears(server.name())) {
-                cutOff.add(server.name());
+            if (server.greetedOnly() && !snapshot.meta().hasRecentHeartbeat(server.name())) {
+                partitioned.add(server.name());
             }
             versions.add(server.version());
         }
         if (names.isEmpty()) { // only other clusters responded, so they are not connected to this one
-            apart.addAll(connected);
+            foreign.addAll(connected);
         }
-        connected.removeAll(apart);
-        List<ServerName> expected = roll == null ? List.of() : roll.servers();
+        connected.removeAll(foreign);
+        List<ServerName> expected = expectedServers == null ? List.of() : expectedServers.servers();
         return new Census(
                 cluster,
                 expected.stream().filter(s -> !names.contains(s)).sorted().toList(),
                 names.stream()
-                        .filter(n -> roll != null
+                        .filter(n -> expectedServers != null
                                 && !expected.contains(n)
-                                && !roll.reserves().contains(n))
+                                && !expectedServers.standbys().contains(n))
                         .toList(),
-                List.copyOf(doubles),
-                List.copyOf(apart),
+                List.copyOf(duplicates),
+                List.copyOf(foreign),
                 List.copyOf(connected),
-                List.copyOf(cutOff),
+                List.copyOf(partitioned),
                 snapshot.meta().now().claims(),
                 List.copyOf(versions));
     }
 
     /** Returns whether the addresses lead to more than one cluster, or to a cluster other than the topology's. */
     public boolean twoClusters() {
-        return !foreign.isEmpty();
+        return !foreignClusters.isEmpty();
     }
 
     /** Returns a sentence about the connected clusters; empty if there are none. */
@@ -126,20 +129,20 @@ public record Census(
 
     /** Returns a message about the foreign clusters, with a remedy. */
     public String otherClusters() {
-        String others = describeClusters(foreign);
+        String others = describeClusters(foreignClusters);
         if (!versions.isEmpty()) {
             return Messages.text(
                     "The addresses lead to more than one cluster: to `%s`, and also to %s.", cluster, others);
         }
-        String joins = Messages.text("""
+        String joinRemedy = Messages.text("""
                 If one of them is to become part of the cluster: `stretchc plan converge` says what becomes of its
                 streams.""");
-        String renamed = Messages.text("""
+        String renameRemedy = Messages.text("""
                 If you renamed the cluster in the topology, change the name back: a running cluster must keep its
                 name.""");
         return Messages.text(
                 "No server of the cluster `%s` answers, only %s. %s",
-                cluster, others, foreign.equals(List.of("")) ? joins : renamed);
+                cluster, others, foreignClusters.equals(List.of("")) ? joinRemedy : renameRemedy);
     }
 
     /** Returns whether several servers claim to be the meta leader: split-brain, or an election in progress. */

@@ -68,25 +68,31 @@ public record ClusterSnapshot(
     }
 
     /** Returns a copy in which the function has been applied to every member of every Raft group. */
-    public ClusterSnapshot replacing(BiFunction<Group, Member, Member> by) {
-        var group = new MetaGroup(meta.size(), replaced(Group.META, meta.members(), by), meta.now());
-        return with(servers, group, streams.stream().map(s -> replaced(s, by)).toList());
+    public ClusterSnapshot replacing(BiFunction<Group, Member, Member> mapper) {
+        var group = new MetaGroup(meta.size(), mapMembers(Group.META, meta.members(), mapper), meta.now());
+        return with(
+                servers, group, streams.stream().map(s -> mapMembers(s, mapper)).toList());
     }
 
     /** Returns a copy with the given servers, meta group and streams. */
-    public ClusterSnapshot with(List<ServerState> others, MetaGroup group, List<StreamState> changed) {
-        return new ClusterSnapshot(cluster, domain, others, group, changed, gaps);
+    public ClusterSnapshot with(List<ServerState> newServers, MetaGroup newMeta, List<StreamState> newStreams) {
+        return new ClusterSnapshot(cluster, domain, newServers, newMeta, newStreams, gaps);
     }
 
-    private static StreamState replaced(StreamState s, BiFunction<Group, Member, Member> by) {
-        List<ConsumerState> consumers = s.consumers().stream()
-                .map(c -> c.with(replaced(new Group(s.account(), s.name(), c.name()), c.members(), by), c.now()))
+    private static StreamState mapMembers(StreamState stream, BiFunction<Group, Member, Member> mapper) {
+        List<ConsumerState> consumers = stream.consumers().stream()
+                .map(c -> c.with(
+                        mapMembers(new Group(stream.account(), stream.name(), c.name()), c.members(), mapper), c.now()))
                 .toList();
-        return s.with(replaced(new Group(s.account(), s.name(), ""), s.members(), by), consumers, s.now());
+        return stream.with(
+                mapMembers(new Group(stream.account(), stream.name(), ""), stream.members(), mapper),
+                consumers,
+                stream.now());
     }
 
-    private static List<Member> replaced(Group group, List<Member> members, BiFunction<Group, Member, Member> by) {
-        return members.stream().map(m -> by.apply(group, m)).toList();
+    private static List<Member> mapMembers(
+            Group group, List<Member> members, BiFunction<Group, Member, Member> mapper) {
+        return members.stream().map(m -> mapper.apply(group, m)).toList();
     }
 
     /** Returns the quorum of the meta group: the majority, or the lower value of an active rescue (from 2.15 on). */
@@ -101,10 +107,10 @@ public record ClusterSnapshot(
 
     /** Returns whether there is no meta group, because the server is standalone or JetStream is disabled. */
     public boolean ungrouped() {
-        List<ServerState> here = members();
+        List<ServerState> responding = members();
         return meta.size() == 0
-                && !here.isEmpty()
-                && here.stream()
+                && !responding.isEmpty()
+                && responding.stream()
                         .allMatch(s -> s.now().meta() == null
                                 && (cluster.isEmpty() || s.jetstream() == ServerState.JetStream.DISABLED));
     }
@@ -115,12 +121,12 @@ public record ClusterSnapshot(
      * servers if that explains the reported group size.
      */
     public Optional<SortedSet<ServerName>> metaMembers(Collection<ServerName> declared) {
-        var here = new TreeSet<ServerName>();
+        var responding = new TreeSet<ServerName>();
         members().stream()
                 .filter(s -> s.jetstream() != ServerState.JetStream.DISABLED)
-                .forEach(s -> here.add(s.name()));
+                .forEach(s -> responding.add(s.name()));
         if (ungrouped()) {
-            return Optional.of(here);
+            return Optional.of(responding);
         }
         var known = new TreeSet<ServerName>();
         if (!meta.members().isEmpty()) {
@@ -132,7 +138,7 @@ public record ClusterSnapshot(
         known.addAll(declared);
         partners().forEach(s -> known.add(s.name()));
         if (known.size() != meta.size()) {
-            known.addAll(here);
+            known.addAll(responding);
         }
         return known.size() == meta.size() ? Optional.of(known) : Optional.empty();
     }
@@ -175,12 +181,12 @@ public record ClusterSnapshot(
     public List<ServerName> unheard() {
         Stream<ServerName> withoutJetStreamReply = members().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.UNKNOWN)
-                .filter(s -> !s.greetedOnly() || (meta.hears(s.name()) && !answers(s.name())))
+                .filter(s -> !s.greetedOnly() || (meta.hasRecentHeartbeat(s.name()) && !isReachable(s.name())))
                 .map(ServerState::name);
         Stream<ServerName> heardOnlyByLeader = meta.members().stream()
                 .map(Member::name)
                 .filter(Objects::nonNull)
-                .filter(name -> server(name).isEmpty() && meta.hears(name));
+                .filter(name -> server(name).isEmpty() && meta.hasRecentHeartbeat(name));
         return Stream.concat(withoutJetStreamReply, heardOnlyByLeader)
                 .distinct()
                 .sorted()
@@ -188,7 +194,7 @@ public record ClusterSnapshot(
     }
 
     /** Returns whether a process with this name is reachable through the cluster, and does not just send INFO. */
-    private boolean answers(ServerName name) {
+    private boolean isReachable(ServerName name) {
         return servers.stream().anyMatch(s -> s.name().equals(name) && !s.greetedOnly());
     }
 
@@ -231,7 +237,7 @@ public record ClusterSnapshot(
      */
     public List<StreamState> unheard(StreamState stream) {
         return stream.now().origins().stream()
-                .filter(StreamState.Origin::silent)
+                .filter(StreamState.Origin::isDisconnected)
                 .flatMap(o -> stream(stream.account(), o.name()).stream())
                 .filter(s -> s.now().leader() != null)
                 .toList();

@@ -38,12 +38,12 @@ public record ConsumerState(
     }
 
     /** Creates a consumer that the meta leader lists, but whose configuration and replicas no server reports. */
-    public static ConsumerState unseen(String name) {
+    public static ConsumerState listedOnly(String name) {
         return new ConsumerState(name, false, 0, "{}", List.of(), null);
     }
 
-    public ConsumerState with(List<Member> others, @Nullable Now values) {
-        return new ConsumerState(name, durable, replicas, json, others, values);
+    public ConsumerState with(List<Member> newMembers, @Nullable Now position) {
+        return new ConsumerState(name, durable, replicas, json, newMembers, position);
     }
 
     /** Returns whether the meta leader lists the consumer, but no reachable server has a replica. */
@@ -57,21 +57,21 @@ public record ConsumerState(
     }
 
     /** Returns whether too few of its members are alive to elect a leader. */
-    public boolean away(Predicate<Member> alive) {
-        return members.stream().filter(alive).count() < Quorum.of(Math.max(1, members.size()));
+    public boolean away(Predicate<Member> isAlive) {
+        return members.stream().filter(isAlive).count() < Quorum.of(Math.max(1, members.size()));
     }
 
     /**
      * Returns whether a replica on a reachable server is behind. The consumer would lose its position if the other
      * replicas were removed now.
      */
-    public boolean catchingUp(Predicate<Member> answers) {
-        return durable && now != null && members.stream().anyMatch(m -> answers.test(m) && !m.keepsUp());
+    public boolean catchingUp(Predicate<Member> isReachable) {
+        return durable && now != null && members.stream().anyMatch(m -> isReachable.test(m) && !m.keepsUp());
     }
 
     /** Returns whether a durable consumer has a quorum but no leader, and so delivers nothing. */
-    public boolean leaderless(Predicate<Member> answers) {
-        return durable && now == null && !members.isEmpty() && !away(answers);
+    public boolean leaderless(Predicate<Member> isReachable) {
+        return durable && now == null && !members.isEmpty() && !away(isReachable);
     }
 
     /** Returns whether a durable consumer with a leader has fewer members than it should have. */

@@ -70,11 +70,11 @@ public record Member(
     }
 
     /** Returns whether the member had no lag at all when it was observed. */
-    public boolean standsStill() {
+    public boolean hasNoLag() {
         return now.current() && !now.offline() && now.lag() == 0;
     }
 
-    public Member keepingUp(boolean does) {
-        return new Member(name, peer, new Now(now.current(), now.offline(), now.lag(), now.active(), does));
+    public Member keepingUp(boolean keepsUp) {
+        return new Member(name, peer, new Now(now.current(), now.offline(), now.lag(), now.active(), keepsUp));
     }
 }

@@ -19,7 +19,7 @@ public record MetaGroup(
         @JsonProperty("members") List<Member> members,
         @JsonProperty("now") @Key(passing = true) Now now) {
     /** Members send a heartbeat every second; one that the leader has not heard from for this long may be dead. */
-    public static final Duration LATELY = Duration.ofSeconds(2);
+    public static final Duration HEARTBEAT_VALIDITY = Duration.ofSeconds(2);
 
     public MetaGroup {
         members = members.stream().sorted(Member.BY_PEER).toList();
@@ -43,15 +43,18 @@ public record MetaGroup(
      * Returns whether the leader has just heard from a server, which proves that it runs even if it did not respond to
      * us. The {@code current} flag proves nothing: it stays set for up to 150 s after a SIGKILL.
      */
-    public boolean hears(ServerName server) {
-        return members.stream().anyMatch(m -> m.is(server) && !countsOn(m).isZero());
+    public boolean hasRecentHeartbeat(ServerName server) {
+        return members.stream()
+                .anyMatch(m -> m.is(server) && !remainingHeartbeatValidity(m).isZero());
     }
 
     /** Returns how long the last heartbeat of a member still proves that it runs; zero if it no longer does. */
-    public Duration countsOn(Member member) {
-        Duration silent = member.now().active();
-        boolean heard = now.leader() != null && !member.now().offline() && !silent.isZero();
-        return heard && silent.compareTo(LATELY) < 0 ? LATELY.minus(silent) : Duration.ZERO;
+    public Duration remainingHeartbeatValidity(Member member) {
+        Duration sinceHeartbeat = member.now().active();
+        boolean hasHeartbeat = now.leader() != null && !member.now().offline() && !sinceHeartbeat.isZero();
+        return hasHeartbeat && sinceHeartbeat.compareTo(HEARTBEAT_VALIDITY) < 0
+                ? HEARTBEAT_VALIDITY.minus(sinceHeartbeat)
+                : Duration.ZERO;
     }
 
     public boolean counts(String peer) {

@@ -38,23 +38,23 @@ public record ServerState(
     /**
      * Returns the tags without {@link Tag#NO_STREAMS}, which keeps new replicas away but does not misplace old ones.
      */
-    public List<String> openTags() {
+    public List<String> placementTags() {
         return tags.stream().filter(t -> !t.equals(Tag.NO_STREAMS)).toList();
     }
 
-    public ServerState with(JetStream state, Now values) {
-        return new ServerState(name, peer, version, cluster, domain, site, tags, state, values);
+    public ServerState with(JetStream state, Now newNow) {
+        return new ServerState(name, peer, version, cluster, domain, site, tags, state, newNow);
     }
 
     /** The percentage of a storage limit from which a server or account is nearly full. */
-    public static final int NEARLY_FULL = 85;
+    public static final int NEARLY_FULL_PERCENT = 85;
 
     /** The values of a stream's {@code storage} setting. A server has a separate limit for each. */
-    public static final List<String> STORAGES = List.of("file", "memory");
+    public static final List<String> STORAGE_TYPES = List.of("file", "memory");
 
     /** Returns how many routes and gateways the server has closed as slow consumers since it started. */
     public long slow() {
-        return now.links() == null ? 0 : now.links().slow();
+        return now.links() == null ? 0 : now.links().slowLinkCount();
     }
 
     /** The state of JetStream on a server. */
@@ -74,7 +74,7 @@ public record ServerState(
         if (now.started() == null || now.links() == null) {
             return false;
         }
-        OffsetDateTime serverTime = OffsetDateTime.parse(now.links().at());
+        OffsetDateTime serverTime = OffsetDateTime.parse(now.links().serverTime());
         return Duration.between(OffsetDateTime.parse(now.started()), serverTime).toMinutes() == 0;
     }
 
@@ -139,51 +139,51 @@ public record ServerState(
         public static final Usage NONE = new Usage(0, 0, 0, 0);
 
         /** Returns the percentage in use of {@code file} or {@code memory} storage; 0 if the limit is unknown. */
-        public long filled(String kind) {
-            return limit(kind) > 0 ? Math.round(100.0 * used(kind) / limit(kind)) : 0;
+        public long percentUsed(String storageType) {
+            return limit(storageType) > 0 ? Math.round(100.0 * used(storageType) / limit(storageType)) : 0;
         }
 
         /**
          * Returns whether a kind of storage is at its limit. The server then stores nothing more in it (2.10 to 2.15).
          */
-        public boolean full(String kind) {
-            return limit(kind) > 0 && used(kind) >= limit(kind);
+        public boolean full(String storageType) {
+            return limit(storageType) > 0 && used(storageType) >= limit(storageType);
         }
 
-        private long used(String kind) {
-            return kind.equals("memory") ? memory : storage;
+        private long used(String storageType) {
+            return storageType.equals("memory") ? memory : storage;
         }
 
-        private long limit(String kind) {
-            return kind.equals("memory") ? memoryLimit : storageLimit;
+        private long limit(String storageType) {
+            return storageType.equals("memory") ? memoryLimit : storageLimit;
         }
     }
 
     /**
      * The connections that a server reports.
      *
-     * @param at the server's clock at the time of the report, RFC 3339
+     * @param serverTime the server's clock at the time of the report, RFC 3339
      * @param routes the servers to which it has a route
      * @param gateways the clusters to which it has a gateway connection
-     * @param leafs the servers that are connected to it as leaf nodes; null if unknown
-     * @param certificate when the first of its certificates expires, RFC 3339; null if it has none, or if its version
+     * @param leafNodes the servers that are connected to it as leaf nodes; null if unknown
+     * @param certificateExpiry when the first of its certificates expires, RFC 3339; null if it has none, or if its version
      *     does not report that (before 2.11.12, 2.12.4 and 2.14.0)
-     * @param slow how many routes and gateways it has closed as slow consumers since it started
-     * @param trips the round-trip times of its routes; empty if ROUTEZ was not requested
+     * @param slowLinkCount how many routes and gateways it has closed as slow consumers since it started
+     * @param roundTrips the round-trip times of its routes; empty if ROUTEZ was not requested
      */
     public record Links(
-            @JsonProperty("at") String at,
+            @JsonProperty("at") String serverTime,
             @JsonProperty("routes") List<String> routes,
             @JsonProperty("gateways") List<String> gateways,
-            @JsonProperty("leafs") @Nullable List<String> leafs,
-            @JsonProperty("certificate_ends") @Nullable String certificate,
-            @JsonProperty("slow") @Key(optional = true) long slow,
-            @JsonProperty("trips") @Key(optional = true) List<Trip> trips) {
+            @JsonProperty("leafs") @Nullable List<String> leafNodes,
+            @JsonProperty("certificate_ends") @Nullable String certificateExpiry,
+            @JsonProperty("slow") @Key(optional = true) long slowLinkCount,
+            @JsonProperty("trips") @Key(optional = true) List<Trip> roundTrips) {
         public Links {
-            trips = List.copyOf(trips);
+            roundTrips = List.copyOf(roundTrips);
             routes = List.copyOf(routes);
             gateways = List.copyOf(gateways);
-            leafs = leafs == null ? null : List.copyOf(leafs);
+            leafNodes = leafNodes == null ? null : List.copyOf(leafNodes);
         }
     }
 
@@ -215,11 +215,11 @@ public record ServerState(
     /**
      * A server's Raft log of the meta group. Once a minute, the server writes a Raft snapshot and compacts the log.
      *
-     * @param last the index of the last entry; 0 for a server that restarted with an empty store
+     * @param lastIndex the index of the last entry; 0 for a server that restarted with an empty store
      * @param unsaved the number of applied entries that are not in a Raft snapshot yet
      */
     public record MetaLog(
-            @JsonProperty("last") long last,
+            @JsonProperty("last") long lastIndex,
             @JsonProperty("unsaved") long unsaved) {}
 
     /**
@@ -234,7 +234,7 @@ public record ServerState(
     public boolean emptyVoter() {
         return now.meta() != null
                 && now.meta().log() != null
-                && now.meta().log().last() == 0;
+                && now.meta().log().lastIndex() == 0;
     }
 
     public boolean namesItselfLeader() {

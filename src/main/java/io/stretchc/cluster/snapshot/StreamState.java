@@ -38,8 +38,8 @@ public record StreamState(
         return new StreamState(account, name, config.redacted(), members, redactedConsumers, now);
     }
 
-    public StreamState with(List<Member> group, List<ConsumerState> others, Now values) {
-        return new StreamState(account, name, config, group, others, values);
+    public StreamState with(List<Member> newMembers, List<ConsumerState> newConsumers, Now newNow) {
+        return new StreamState(account, name, config, newMembers, newConsumers, newNow);
     }
 
     /**
@@ -49,8 +49,8 @@ public record StreamState(
      * synchronised.
      */
     public Optional<Copy> ahead() {
-        Optional<Copy> leading = copy(now.leader());
-        return leading.flatMap(l -> now.copies().stream()
+        Optional<Copy> leaderReplica = copy(now.leader());
+        return leaderReplica.flatMap(l -> now.copies().stream()
                 .filter(c -> c.lastSequence() > l.lastSequence())
                 .filter(c -> members.stream().anyMatch(m -> m.is(c.server())))
                 .max(Comparator.comparing(Copy::lastSequence)
@@ -59,14 +59,15 @@ public record StreamState(
 
     /** Returns the only replica with messages of a memory stream. They are lost when its server stops or restarts. */
     public Optional<Copy> onlyInMemory() {
-        List<Copy> held = now.copies().stream().filter(c -> c.messages() > 0).toList();
-        return config.isMemoryStorage() && held.size() == 1 ? Optional.of(held.get(0)) : Optional.empty();
+        List<Copy> nonEmpty =
+                now.copies().stream().filter(c -> c.messages() > 0).toList();
+        return config.isMemoryStorage() && nonEmpty.size() == 1 ? Optional.of(nonEmpty.get(0)) : Optional.empty();
     }
 
     /** Describes the messages that the stream has lost since an earlier observation; empty if it has lost none. */
-    public Optional<String> wentBack(StreamState before) {
-        Copy earlier = before.standing().orElse(null);
-        Copy current = standing().orElse(null);
+    public Optional<String> describeLossSince(StreamState before) {
+        Copy earlier = before.authoritativeReplica().orElse(null);
+        Copy current = authoritativeReplica().orElse(null);
         if (earlier == null) {
             return Optional.empty();
         }
@@ -90,7 +91,7 @@ public record StreamState(
     }
 
     /** Returns the leader's replica; without a leader, the replica with the highest last sequence. */
-    private Optional<Copy> standing() {
+    private Optional<Copy> authoritativeReplica() {
         return now.copies().stream()
                 .max(Comparator.comparing((Copy c) -> c.server().equals(now.leader()))
                         .thenComparing(Copy::lastSequence)
@@ -170,25 +171,25 @@ public record StreamState(
             @JsonProperty("heard_ns") @Nullable Duration heard,
             @JsonProperty("error") @Nullable String error) {
         /** A leader hears from an origin every few seconds, and reconnects by itself after 10 s without contact. */
-        private static final Duration SILENCE = Duration.ofSeconds(15);
+        private static final Duration CONTACT_TIMEOUT = Duration.ofSeconds(15);
 
         /** A smaller lag is normal while messages arrive. */
-        public static final long LAG = 1000;
+        public static final long NORMAL_LAG_LIMIT = 1000;
 
         /** Returns whether the stream has lost contact with this origin. */
-        public boolean silent() {
-            return heard == null || heard.compareTo(SILENCE) > 0;
+        public boolean isDisconnected() {
+            return heard == null || heard.compareTo(CONTACT_TIMEOUT) > 0;
         }
 
         /** Returns whether the lag is larger than ordinary load explains. */
-        public boolean behind() {
-            return lag >= LAG;
+        public boolean isLagging() {
+            return lag >= NORMAL_LAG_LIMIT;
         }
 
         /** Describes the problem, from the point of view of the stream that copies from this origin. */
-        public String sentence() {
+        public String describe() {
             String answer = error == null ? "" : " Its answer was: " + Messages.of(error) + ".";
-            if (!silent()) {
+            if (!isDisconnected()) {
                 return Messages.text("The stream `%s` has %s messages that were not copied yet.%s", name, lag, answer);
             }
             String since = heard == null ? "yet" : "for " + heard.toSeconds() + " s";

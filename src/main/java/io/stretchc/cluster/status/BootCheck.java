@@ -53,19 +53,19 @@ public final class BootCheck {
 
     private final Survey survey;
     private final Candidate candidate;
-    private final Standbys standbys;
+    private final StandbyClassifier standbys;
 
     /** The site that has the candidate's name; empty for an arbiter, and for a server that the topology lacks. */
     private final Optional<SiteName> site;
 
-    private final boolean standby;
+    private final boolean isStandby;
 
     private BootCheck(Survey survey, Candidate candidate) {
         this.survey = survey;
         this.candidate = candidate;
-        this.standbys = new Standbys(survey.topology().backbone());
+        this.standbys = new StandbyClassifier(survey.topology().backbone());
         this.site = siteOf(candidate.name());
-        this.standby = standbys.isStandIn(candidate.name(), candidate.tags())
+        this.isStandby = standbys.isStandIn(candidate.name(), candidate.tags())
                 || standbys.isArbiter(candidate.name(), candidate.tags());
     }
 
@@ -74,13 +74,13 @@ public final class BootCheck {
     }
 
     private Decision decide() {
-        return inAnyPartition(this::nameInUse)
-                .or(() -> inAnyPartition(this::removed))
-                .or(() -> inAnyPartition(this::siteReplaced))
-                .or(() -> inAnyPartition(this::unsettled))
-                .or(this::incomplete)
-                .or(() -> inAnyPartition(this::siteKeptRunning))
-                .or(() -> inAnyPartition(this::confirmedByLeader))
+        return inAnyPartition(this::fenceIfNameInUse)
+                .or(() -> inAnyPartition(this::fenceIfRemoved))
+                .or(() -> inAnyPartition(this::fenceIfSiteReplaced))
+                .or(() -> inAnyPartition(this::waitIfUnsettled))
+                .or(this::waitIfSurveyIncomplete)
+                .or(() -> inAnyPartition(this::startIfSiteKeptRunning))
+                .or(() -> inAnyPartition(this::startIfLeaderConfirms))
                 .orElseGet(() -> new Decision(Outcome.WAIT, Messages.text("""
                         Its site may have been declared lost: no member that outlasted it is reachable in its site, and
                         no meta leader rules out a failover.""")));
@@ -90,7 +90,7 @@ public final class BootCheck {
         return survey.partitions().stream().flatMap(p -> rule.apply(p).stream()).findFirst();
     }
 
-    private Optional<Decision> nameInUse(Partition partition) {
+    private Optional<Decision> fenceIfNameInUse(Partition partition) {
         return partition.snapshot().members().stream()
                 .filter(s -> s.name().equals(candidate.name()))
                 .findFirst()
@@ -100,7 +100,7 @@ public final class BootCheck {
                 .map(reason -> new Decision(Outcome.FENCED, reason));
     }
 
-    private Optional<Decision> removed(Partition partition) {
+    private Optional<Decision> fenceIfRemoved(Partition partition) {
         return partition
                 .metaLeader()
                 .filter(leader -> !partition.snapshot().meta().counts(candidate.name()))
@@ -109,25 +109,25 @@ public final class BootCheck {
     }
 
     /** Stand-ins start one by one, so the candidate's own may not be running yet. */
-    private Optional<Decision> siteReplaced(Partition partition) {
+    private Optional<Decision> fenceIfSiteReplaced(Partition partition) {
         return partition.servers().stream()
-                .filter(s -> !standby && standbys.isStandIn(s) && inSameSite(s.name()) && !outlastedCandidate(s))
+                .filter(s -> !isStandby && standbys.isStandIn(s) && inSameSite(s.name()) && !outlastedCandidate(s))
                 .findFirst()
                 .map(s -> new Decision(Outcome.FENCED, Messages.text("""
                         Its site was declared lost while it was down: a stand-in is running for `%s`.""", s.name())));
     }
 
-    private Optional<Decision> unsettled(Partition partition) {
-        if (partition.snapshot().meta().hears(candidate.name())) {
+    private Optional<Decision> waitIfUnsettled(Partition partition) {
+        if (partition.snapshot().meta().hasRecentHeartbeat(candidate.name())) {
             return waitBecause("The meta leader has just heard from a server with its name.");
         }
-        return partition.rescueActive()
+        return partition.isRescueActive()
                 ? waitBecause("A failover is in progress: the quorum of the meta group is lowered.")
                 : Optional.empty();
     }
 
-    private Optional<Decision> incomplete() {
-        if (!standby && site.isEmpty()) {
+    private Optional<Decision> waitIfSurveyIncomplete() {
+        if (!isStandby && site.isEmpty()) {
             return waitBecause("The topology on this host does not declare it. Install the current topology.");
         }
         return survey.unqueried().stream()
@@ -136,7 +136,7 @@ public final class BootCheck {
                         Messages.text("`%s` is running, but could not be queried. %s", s.name(), s.reason())));
     }
 
-    private Optional<Decision> siteKeptRunning(Partition partition) {
+    private Optional<Decision> startIfSiteKeptRunning(Partition partition) {
         if (!partition.snapshot().meta().counts(candidate.name())) {
             return Optional.empty();
         }
@@ -151,33 +151,33 @@ public final class BootCheck {
     /** A standby server runs among the survivors: in any site but the one whose name it has. */
     private boolean isNeighbour(ServerState server) {
         boolean regular = siteOf(server.name()).isPresent() && !standbys.isStandIn(server);
-        return regular && (standby ? !inSameSite(server.name()) : inSameSite(server.name()));
+        return regular && (isStandby ? !inSameSite(server.name()) : inSameSite(server.name()));
     }
 
-    private Optional<Decision> confirmedByLeader(Partition partition) {
+    private Optional<Decision> startIfLeaderConfirms(Partition partition) {
         return partition
                 .metaLeader()
-                .filter(leader -> !failoverVisible(partition) && !otherSiteMayHaveFailedOver(partition))
+                .filter(leader -> !isFailoverVisible(partition) && !otherSiteMayHaveFailedOver(partition))
                 .map(leader -> new Decision(Outcome.START, Messages.text("""
                         The meta leader `%s` has a quorum and lists it as a member.""", leader)));
     }
 
     /** An arbiter that started meanwhile, or a removed peer of the same site, is the beginning of a failover. */
-    private boolean failoverVisible(Partition partition) {
-        if (standby) {
+    private boolean isFailoverVisible(Partition partition) {
+        if (isStandby) {
             return false;
         }
-        ClusterSnapshot seen = partition.snapshot();
+        ClusterSnapshot snapshot = partition.snapshot();
         Stream<ServerModel> voters =
-                ReplacementResolver.of(survey.topology(), seen).topology().backbone().voters().stream();
+                ReplacementResolver.of(survey.topology(), snapshot).topology().backbone().voters().stream();
         return partition.servers().stream().anyMatch(s -> standbys.isArbiter(s) && !outlastedCandidate(s))
-                || voters.anyMatch(s -> inSameSite(s.name()) && !seen.meta().counts(s.name()));
+                || voters.anyMatch(s -> inSameSite(s.name()) && !snapshot.meta().counts(s.name()));
     }
 
     /** A quorum within the candidate's own site says nothing about what the members beyond a partition have done. */
     private boolean otherSiteMayHaveFailedOver(Partition partition) {
         MetaGroup meta = partition.snapshot().meta();
-        boolean otherSiteAnswers = partition.servers().stream()
+        boolean isOtherSiteReachable = partition.servers().stream()
                 .map(ServerState::name)
                 .anyMatch(name -> meta.counts(name) && siteOf(name).isPresent() && !inSameSite(name));
         List<ServerName> sameSite = standbys.cluster()
@@ -185,7 +185,7 @@ public final class BootCheck {
                 .map(ServerModel::name)
                 .filter(this::inSameSite)
                 .toList();
-        return !otherSiteAnswers && !meta.members().stream().allMatch(m -> m.on(sameSite));
+        return !isOtherSiteReachable && !meta.members().stream().allMatch(m -> m.on(sameSite));
     }
 
     private boolean outlastedCandidate(ServerState server) {
@@ -198,7 +198,7 @@ public final class BootCheck {
     }
 
     private Optional<SiteName> siteOf(ServerName name) {
-        return standbys.regular(name).map(ServerModel::home);
+        return standbys.findRegular(name).map(ServerModel::home);
     }
 
     private static Optional<Decision> waitBecause(String reason) {

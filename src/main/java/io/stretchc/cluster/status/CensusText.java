@@ -10,9 +10,9 @@ import java.util.List;
 
 /** Describes the anomalies of a {@link Census}, one sentence each. */
 public final class CensusText {
-    static final String DOUBLES = "More than one process answers under the name: ";
-    static final String CUT_OFF = "These servers accept connections but are not reachable through the cluster: ";
-    static final String STRANGERS = "These servers answer, but the topology does not have them: ";
+    static final String DUPLICATES = "More than one process answers under the name: ";
+    static final String PARTITIONED = "These servers accept connections but are not reachable through the cluster: ";
+    static final String UNDECLARED = "These servers answer, but the topology does not have them: ";
     static final String MISSING = "These servers did not answer: ";
     static final String CLAIMS = "More than one server claims to be the leader of the meta group: ";
 
@@ -24,37 +24,37 @@ public final class CensusText {
                 + " not told everything: most often, the link from here is slow or busy.";
     }
 
-    static String tooOld(ServerVersion old) {
-        return "A server runs nats-server " + old + ", but the oldest supported version is "
+    static String describeUnsupportedVersion(ServerVersion unsupported) {
+        return "A server runs nats-server " + unsupported + ", but the oldest supported version is "
                 + ServerFact.SUPPORTED.since() + ".";
     }
 
     /** Returns the sentences, the most urgent first. */
     public static List<String> of(Census census) {
-        var all = new ArrayList<String>();
+        var sentences = new ArrayList<String>();
         if (census.twoClusters()) {
-            all.add(census.otherClusters());
+            sentences.add(census.otherClusters());
         }
-        add(all, census.doubles(), DOUBLES);
-        add(all, census.cutOff(), CUT_OFF);
-        add(all, census.strangers(), STRANGERS);
-        add(all, census.missing(), MISSING);
+        addIfAny(sentences, census.doubles(), DUPLICATES);
+        addIfAny(sentences, census.cutOff(), PARTITIONED);
+        addIfAny(sentences, census.strangers(), UNDECLARED);
+        addIfAny(sentences, census.missing(), MISSING);
         if (census.twoLeaders()) {
-            add(all, census.claims(), CLAIMS);
+            addIfAny(sentences, census.claims(), CLAIMS);
         }
-        ServerVersion old = census.tooOld();
-        if (old != null) {
-            all.add(tooOld(old));
+        ServerVersion unsupported = census.tooOld();
+        if (unsupported != null) {
+            sentences.add(describeUnsupportedVersion(unsupported));
         }
         if (census.mixedVersions()) {
-            all.add("The servers run different versions: " + Messages.all(census.versions()) + ".");
+            sentences.add("The servers run different versions: " + Messages.all(census.versions()) + ".");
         }
-        return all;
+        return sentences;
     }
 
-    private static void add(List<String> all, List<?> names, String text) {
+    private static void addIfAny(List<String> sentences, List<?> names, String text) {
         if (!names.isEmpty()) {
-            all.add(text + Messages.all(names) + ".");
+            sentences.add(text + Messages.all(names) + ".");
         }
     }
 }

@@ -19,34 +19,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * The input of the health checks.
  *
- * @param now the snapshot to check
- * @param earlier a snapshot taken moments before, which shows whether a stream is idle; null if there is none
- * @param since the baseline: a snapshot from before the change that is being verified; null if there is none
+ * @param snapshot the snapshot to check
+ * @param previous a snapshot taken moments before, which shows whether a stream is idle; null if there is none
+ * @param baseline the baseline: a snapshot from before the change that is being verified; null if there is none
  */
 public record CheckContext(
         ResolvedTopology topology,
-        ClusterSnapshot now,
+        ClusterSnapshot snapshot,
         Census census,
-        @Nullable ClusterSnapshot earlier,
-        @Nullable ClusterSnapshot since,
+        @Nullable ClusterSnapshot previous,
+        @Nullable ClusterSnapshot baseline,
         Configurations configurations,
-        MembershipView who,
+        MembershipView membership,
         Declared declared) {
     /** Derives the census, the membership and the declared streams. */
     public CheckContext(
             ResolvedTopology topology,
-            ClusterSnapshot seen,
-            @Nullable ClusterSnapshot earlier,
-            @Nullable ClusterSnapshot since,
+            ClusterSnapshot snapshot,
+            @Nullable ClusterSnapshot previous,
+            @Nullable ClusterSnapshot baseline,
             Configurations configurations) {
         this(
                 topology,
-                seen.naming(topology.everyName()),
-                Census.of(seen, Census.Roll.of(topology)),
-                earlier,
-                since,
+                snapshot.naming(topology.everyName()),
+                Census.of(snapshot, Census.Roll.of(topology)),
+                previous,
+                baseline,
                 configurations,
-                new MembershipView(topology.backbone(), seen.naming(topology.everyName())),
+                new MembershipView(topology.backbone(), snapshot.naming(topology.everyName())),
                 new Declared(topology));
     }
 
@@ -55,37 +55,40 @@ public record CheckContext(
     }
 
     /** Finds a stream in the baseline snapshot. */
-    Optional<StreamState> before(StreamState stream) {
-        return Optional.ofNullable(since).flatMap(s -> s.stream(stream.account(), stream.name()));
+    Optional<StreamState> findInBaseline(StreamState stream) {
+        return Optional.ofNullable(baseline).flatMap(s -> s.stream(stream.account(), stream.name()));
     }
 
     /** Returns whether a stream's replicas are unchanged since an earlier snapshot, and so can be compared. */
-    boolean quiet(StreamState stream) {
-        return Stream.of(Optional.ofNullable(earlier), Optional.ofNullable(since))
+    boolean isIdle(StreamState stream) {
+        return Stream.of(Optional.ofNullable(previous), Optional.ofNullable(baseline))
                 .flatMap(s -> s.flatMap(o -> o.stream(stream.account(), stream.name())).stream())
                 .anyMatch(other -> other.now().copies().equals(stream.now().copies()));
     }
 
     /** Returns whether any running server was only partially observed. */
-    boolean partial() {
-        return !who.unheard().isEmpty();
+    boolean isPartiallyObserved() {
+        return !membership.partiallyObserved().isEmpty();
     }
 
     /** Returns the beginning of a sentence about what is uncertain because of partially observed servers. */
-    String notTold() {
-        return "Not certain, since " + Messages.all(who.unheard()) + " did not tell everything: ";
+    String uncertaintyPrefix() {
+        return "Not certain, since " + Messages.all(membership.partiallyObserved()) + " did not tell everything: ";
     }
 
     /**
      * Returns the site that a reachable server belongs to. For a stand-in, that is the site of the server it replaces.
      */
-    Optional<SiteName> site(ServerName server) {
-        return who.server(server).flatMap(who::model).map(ServerModel::home);
+    Optional<SiteName> homeSiteOf(ServerName server) {
+        return membership.server(server).flatMap(membership::model).map(ServerModel::home);
     }
 
     /** Returns the sorted names of members, without those whose name is unknown. */
-    List<ServerName> names(List<Member> members) {
-        return members.stream().flatMap(m -> who.name(m).stream()).sorted().toList();
+    List<ServerName> namesOf(List<Member> members) {
+        return members.stream()
+                .flatMap(m -> membership.name(m).stream())
+                .sorted()
+                .toList();
     }
 
     static String subject(StreamState stream) {

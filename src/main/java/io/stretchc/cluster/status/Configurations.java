@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param digests the digests of the compiled configurations, by path below the cluster's directory; without those that
  *     could not be computed
  * @param differences for each server that was compared, the settings that differ from its compiled configuration
- * @param whole whether all settings were compared, or only those that servers report
+ * @param coversAllSettings whether all settings were compared, or only those that servers report
  */
 public record Configurations(
-        SortedMap<String, String> digests, Map<ServerName, List<String>> differences, boolean whole) {
+        SortedMap<String, String> digests, Map<ServerName, List<String>> differences, boolean coversAllSettings) {
     public static final Configurations UNKNOWN = new Configurations(new TreeMap<>(), Map.of(), /* whole= */ false);
     private static final int SHORT_DIGEST_LENGTH = "sha256:".length() + 12;
 
@@ -30,7 +30,7 @@ public record Configurations(
      * the configurations of its replacements.
      */
     @Nullable
-    String digest(ServerModel server) {
+    String compiledDigest(ServerModel server) {
         String own = digests.get(server.file());
         return own == null ? digests.get(Role.REPLACEMENT.directory() + "/" + server.name() + ".conf") : own;
     }
@@ -39,28 +39,28 @@ public record Configurations(
      * Describes how a server's running configuration differs from the compiled one; empty if no difference is known.
      */
     public Optional<String> unlike(ServerModel model, ServerState server) {
-        String runs = server.now().configDigest();
-        String compiled = digest(model);
-        List<String> names = differences.get(server.name());
-        if (runs != null && runs.equals(compiled)) {
+        String runningDigest = server.now().configDigest();
+        String expectedDigest = compiledDigest(model);
+        List<String> differingSettings = differences.get(server.name());
+        if (runningDigest != null && runningDigest.equals(expectedDigest)) {
             return Optional.empty();
         }
-        if (names != null && !names.isEmpty()) {
+        if (differingSettings != null && !differingSettings.isEmpty()) {
             return Optional.of(Messages.text("""
-                    These settings differ from the compiled configuration `%s`: %s.""", model.file(), names));
+                    These settings differ from the compiled configuration `%s`: %s.""", model.file(), differingSettings));
         }
-        if (runs == null || compiled == null || (whole && names != null)) {
+        if (runningDigest == null || expectedDigest == null || (coversAllSettings && differingSettings != null)) {
             return Optional.empty();
         }
-        String hint = names == null
+        String hint = differingSettings == null
                 ? ""
                 : " The settings that the server reports are the same; `verify --config FILE` names the settings that differ.";
         return Optional.of(Messages.text(
                 "The server runs the configuration %s, but the compiled one is %s (`%s`).%s",
-                shortened(runs), shortened(compiled), model.file(), hint));
+                abbreviate(runningDigest), abbreviate(expectedDigest), model.file(), hint));
     }
 
-    private static String shortened(String digest) {
+    private static String abbreviate(String digest) {
         return Messages.plain(digest.substring(0, Math.min(digest.length(), SHORT_DIGEST_LENGTH)));
     }
 }

@@ -1,14 +1,14 @@
 package io.stretchc.cluster.status;
 
-import static io.stretchc.cluster.status.Findings.text;
+import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV105;
 import static io.stretchc.cluster.status.Invariant.IV210;
 import static io.stretchc.cluster.status.Invariant.IV301;
 import static io.stretchc.cluster.status.Invariant.IV303;
 import static io.stretchc.cluster.status.Invariant.IV406;
 import static io.stretchc.cluster.status.ProblemKind.CATCHING_UP;
-import static io.stretchc.cluster.status.ProblemKind.CONSUMER_AWAY;
 import static io.stretchc.cluster.status.ProblemKind.CONSUMER_OVERTAKEN;
+import static io.stretchc.cluster.status.ProblemKind.CONSUMER_UNAVAILABLE;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
@@ -23,31 +23,33 @@ import java.util.Optional;
  */
 final class ConsumerChecks {
     /** A replica of a busy consumer is always some entries behind. */
-    private static final int LAG = 1000;
+    private static final int NORMAL_LAG_LIMIT = 1000;
 
     private ConsumerChecks() {}
 
     /** Checks that each consumer has a quorum, a leader, its replicas and a plausible position. */
-    static void intact(CheckContext e, StreamState stream, Findings f) {
-        boolean led = stream.now().leader() != null;
-        List<ConsumerState> all =
+    static void checkConsumers(CheckContext context, StreamState stream, FindingCollector findings) {
+        boolean streamHasLeader = stream.now().leader() != null;
+        List<ConsumerState> durables =
                 stream.consumers().stream().filter(ConsumerState::counts).toList();
-        List<ConsumerState> away = all.stream()
-                .filter(c -> c.now() == null && c.away(e.who()::alive))
+        List<ConsumerState> withoutQuorum = durables.stream()
+                .filter(c -> c.now() == null && c.away(context.membership()::isAlive))
                 .toList();
-        if (!away.isEmpty()) {
-            reportWithoutQuorum(e, stream, away, f);
+        if (!withoutQuorum.isEmpty()) {
+            reportWithoutQuorum(context, stream, withoutQuorum, findings);
         }
-        if (led) {
-            all.stream().filter(c -> !away.contains(c)).forEach(c -> checkConsumer(e, stream, c, f));
+        if (streamHasLeader) {
+            durables.stream()
+                    .filter(c -> !withoutQuorum.contains(c))
+                    .forEach(c -> checkConsumer(context, stream, c, findings));
         }
     }
 
     private static void reportWithoutQuorum(
-            CheckContext e, StreamState stream, List<ConsumerState> consumers, Findings f) {
+            CheckContext context, StreamState stream, List<ConsumerState> consumers, FindingCollector findings) {
         List<Member> unreachable = consumers.stream()
                 .flatMap(c -> (c.unseen() ? stream.members() : c.members()).stream())
-                .filter(m -> !e.who().alive(m))
+                .filter(m -> !context.membership().isAlive(m))
                 .distinct()
                 .toList();
         List<String> names = consumers.stream().map(ConsumerState::name).toList();
@@ -57,62 +59,67 @@ final class ConsumerChecks {
                 "%s %s [delivers|deliver] nothing, and [keeps its|keep their] position: too few copies answer%s.",
                 subject, names, elsewhere);
         if (stream.now().leader() != null) {
-            f.stream(IV210, CONSUMER_AWAY, stream, unreachable, "%s", message);
+            findings.addStreamProblem(IV210, CONSUMER_UNAVAILABLE, stream, unreachable, "%s", message);
         } else {
-            f.follows(IV210, stream, "%s", message);
+            findings.addConsequence(IV210, stream, "%s", message);
         }
     }
 
-    private static void checkConsumer(CheckContext e, StreamState stream, ConsumerState consumer, Findings f) {
+    private static void checkConsumer(
+            CheckContext context, StreamState stream, ConsumerState consumer, FindingCollector findings) {
         String name = Messages.of(consumer.name());
         List<Member> members = consumer.members();
-        ConsumerState.Now now = consumer.now();
-        if (now == null) {
-            f.stream(IV210, CONSUMER_AWAY, stream, List.of(), """
+        ConsumerState.Now position = consumer.now();
+        if (position == null) {
+            findings.addStreamProblem(IV210, CONSUMER_UNAVAILABLE, stream, List.of(), """
                     No server leads the consumer %s, so it delivers nothing, although enough of its members answer; an
                     election takes up to 20 s.""", name);
             return;
         }
-        int has = members.size();
+        int actual = members.size();
         int wanted = consumer.replicas() == 0 ? stream.config().replicas() : consumer.replicas();
-        if (has != wanted && stream.members().size() == stream.config().replicas()) {
-            f.consumer(IV210, stream, consumer, """
-                    %s has %s [member|members] for %s [replica|replicas]: %s.""", name, has, wanted, members);
+        if (actual != wanted && stream.members().size() == stream.config().replicas()) {
+            findings.addConsumerProblem(IV210, stream, consumer, """
+                    %s has %s [member|members] for %s [replica|replicas]: %s.""", name, actual, wanted, members);
         }
-        List<Member> former = members.stream()
-                .filter(m -> e.who().gone(m)
+        List<Member> stale = members.stream()
+                .filter(m -> context.membership().isStale(m)
                         && stream.members().stream().noneMatch(s -> s.peer().equals(m.peer())))
                 .toList();
-        if (!former.isEmpty()) {
-            f.consumer(IV105, stream, consumer, "%s counts former members: %s.", name, former);
+        if (!stale.isEmpty()) {
+            findings.addConsumerProblem(IV105, stream, consumer, "%s counts former members: %s.", name, stale);
         }
-        List<Member> behind = members.stream()
-                .filter(m -> e.who().lags(m) && m.now().lag() > LAG)
+        List<Member> lagging = members.stream()
+                .filter(m -> context.membership().isLagging(m) && m.now().lag() > NORMAL_LAG_LIMIT)
                 .toList();
-        if (!behind.isEmpty()) {
-            f.stream(null, CATCHING_UP, stream, behind, """
-                    %s is more than %s entries behind on %s.""", name, LAG, behind);
+        if (!lagging.isEmpty()) {
+            findings.addStreamProblem(null, CATCHING_UP, stream, lagging, """
+                    %s is more than %s entries behind on %s.""", name, NORMAL_LAG_LIMIT, lagging);
         }
-        overtaken(stream, consumer, now, f);
-        checkPosition(e, stream, consumer, now, f);
+        checkUnreadMessagesRemoved(stream, consumer, position, findings);
+        checkPosition(context, stream, consumer, position, findings);
     }
 
     private static void checkPosition(
-            CheckContext e, StreamState stream, ConsumerState consumer, ConsumerState.Now now, Findings f) {
+            CheckContext context,
+            StreamState stream,
+            ConsumerState consumer,
+            ConsumerState.Now position,
+            FindingCollector findings) {
         String name = Messages.of(consumer.name());
-        long last = stream.most(StreamState.Copy::lastSequence);
-        long read = Math.max(now.ackFloor(), now.delivered());
-        if (now.ackFloor() > now.delivered()) {
-            f.consumer(IV210, stream, consumer, """
+        long streamEnd = stream.most(StreamState.Copy::lastSequence);
+        long consumerEnd = Math.max(position.ackFloor(), position.delivered());
+        if (position.ackFloor() > position.delivered()) {
+            findings.addConsumerProblem(IV210, stream, consumer, """
                     Messages up to %s are acknowledged in %s, but only messages up to %s were
-                    delivered.""", now.ackFloor(), name, now.delivered());
-        } else if (read > last && e.quiet(stream)) {
-            f.consumer(IV210, stream, consumer, """
-                    %s has read up to %s, but the stream ends at %s.""", name, read, last);
-        } else if (read > last) {
-            f.unknown(IV210, CheckContext.subject(stream, consumer), """
+                    delivered.""", position.ackFloor(), name, position.delivered());
+        } else if (consumerEnd > streamEnd && context.isIdle(stream)) {
+            findings.addConsumerProblem(IV210, stream, consumer, """
+                    %s has read up to %s, but the stream ends at %s.""", name, consumerEnd, streamEnd);
+        } else if (consumerEnd > streamEnd) {
+            findings.addUnknown(IV210, CheckContext.subject(stream, consumer), """
                     %s has read up to %s, but the stream ends at %s, which can be normal while messages
-                    arrive.""", name, read, last);
+                    arrive.""", name, consumerEnd, streamEnd);
         }
     }
 
@@ -121,23 +128,26 @@ final class ConsumerChecks {
      * have wanted them, and are skipped. The comparison uses the replica on the consumer's leader, because other
      * servers were queried at other moments.
      */
-    private static void overtaken(StreamState stream, ConsumerState consumer, ConsumerState.Now now, Findings f) {
-        long first =
-                stream.copy(now.leader()).map(StreamState.Copy::firstSequence).orElse(0L);
-        long next = now.delivered() + 1;
+    private static void checkUnreadMessagesRemoved(
+            StreamState stream, ConsumerState consumer, ConsumerState.Now position, FindingCollector findings) {
+        long first = stream.copy(position.leader())
+                .map(StreamState.Copy::firstSequence)
+                .orElse(0L);
+        long next = position.delivered() + 1;
         if (consumer.durable()
-                && now.deliveredConsumer() > 0
+                && position.deliveredConsumer() > 0
                 && next < first
                 && stream.config().hasLimitsRetention()
                 && !consumer.parsedConfig().isFiltered()) {
-            f.stream(IV406, CONSUMER_OVERTAKEN, stream, List.of(), """
+            findings.addStreamProblem(
+                    IV406, CONSUMER_OVERTAKEN, stream, List.of(), """
                     The limits of the stream removed messages %s to %s before `%s` had read them. If they matter, raise
                     the limits, and look why it does not read.""", next, first - 1, consumer.name());
         }
     }
 
     /** Checks that durable consumers still exist and that no ack floor has regressed, which would cause redeliveries. */
-    static void since(StreamState baseline, StreamState stream, Findings f) {
+    static void compareWithBaseline(StreamState baseline, StreamState stream, FindingCollector findings) {
         for (ConsumerState before : baseline.consumers()) {
             if (!before.durable()) {
                 continue;
@@ -148,16 +158,17 @@ final class ConsumerChecks {
             ConsumerState.Now oldPosition = before.now();
             ConsumerState.Now position = current.map(ConsumerState::now).orElse(null);
             if (current.isEmpty()) {
-                f.consumer(IV301, baseline, before, "`%s` existed before and no longer exists.", before.name());
+                findings.addConsumerProblem(
+                        IV301, baseline, before, "`%s` existed before and no longer exists.", before.name());
             } else if (oldPosition != null && position == null) {
-                f.unknown(
+                findings.addUnknown(
                         IV303,
                         CheckContext.subject(baseline, before),
                         "`%s` has no leader to report its ack floor, which was %s.",
                         before.name(),
                         oldPosition.ackFloor());
             } else if (oldPosition != null && position != null && position.ackFloor() < oldPosition.ackFloor()) {
-                f.consumer(
+                findings.addConsumerProblem(
                         IV303,
                         baseline,
                         before,

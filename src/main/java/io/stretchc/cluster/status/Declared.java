@@ -50,17 +50,17 @@ public final class Declared {
     }
 
     /** Returns the name of the stream that a declared one mirrors. */
-    public static Optional<String> mirror(StreamSpec stream) {
+    public static Optional<String> mirrorName(StreamSpec stream) {
         return Optional.ofNullable(stream.config().mirror()).map(StreamSpec.Origin::name);
     }
 
     /** Returns the preferred site of a stream's leader. */
-    public Optional<SiteName> home(StreamSpec stream) {
+    public Optional<SiteName> preferredSite(StreamSpec stream) {
         return topology.placement(stream.placement()).map(Placement::preferredSite);
     }
 
     /** Finds the fallback placement of a stream that has the given tags. */
-    Optional<Placement> fallback(StreamSpec stream, List<String> tags) {
+    Optional<Placement> findFallback(StreamSpec stream, List<String> tags) {
         return topology.fallbacks(stream.placement()).stream()
                 .filter(p -> Tag.same(p.tags(), tags))
                 .findFirst();
@@ -69,12 +69,12 @@ public final class Declared {
     /** Returns the tags of the first placement that has enough servers for the replicas, but not within one site. */
     public Optional<List<String>> spreading(int replicas) {
         return topology.placements().stream()
-                .filter(p -> spreads(p, replicas))
+                .filter(p -> spreadsOverSites(p, replicas))
                 .min(Comparator.comparing(p -> p.name().text()))
                 .map(Placement::tags);
     }
 
-    private boolean spreads(Placement placement, int replicas) {
+    private boolean spreadsOverSites(Placement placement, int replicas) {
         SortedMap<SiteName, Long> sites = cluster.servers().stream()
                 .filter(s -> s.home() != null && Tag.matches(s.tags(), placement.tags()))
                 .collect(Collectors.groupingBy(ServerModel::home, TreeMap::new, Collectors.counting()));

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 @SuppressWarnings("ImmutableEnumChecker") // the sets are never changed
 public enum Expectation {
     /** Every server runs, and streams and leaders are where the topology prefers them. */
-    HOME(Invariant::planned),
+    HOME(Invariant::isEstablishedByPlans),
     /** Every server runs the new version. Streams and tags are unchanged, so a drained site stays drained. */
     UPGRADED(EnumSet.of(IV101, IV103, IV104, IV105, IV202, IV203, IV204, IV206, IV209, IV210, IV212)::contains),
     /**
@@ -31,9 +31,9 @@ public enum Expectation {
      */
     CHANGING(EnumSet.of(IV101, IV103, IV104, IV202, IV203, IV204, IV209, IV210, IV212)::contains),
     /** Every server runs, and streams have their declared placement; leaders may be anywhere. */
-    LEADERS_ANYWHERE(i -> i.planned() && i != IV208),
+    LEADERS_ANYWHERE(i -> i.isEstablishedByPlans() && i != IV208),
     /** Every server runs, and leaders are in their preferred sites; streams may still be where a plan moved them. */
-    STREAMS_ANYWHERE(i -> i.planned() && i != IV205 && i != IV207),
+    STREAMS_ANYWHERE(i -> i.isEstablishedByPlans() && i != IV205 && i != IV207),
     /** A site is permanently lost, and its peers are removed. */
     SITE_REMOVED(EnumSet.of(IV101, IV103, IV104, IV105, IV202, IV203, IV204, IV206, IV209, IV210)::contains),
     /** A site is permanently lost, and stand-ins are members under its names until it is rebuilt. */
@@ -43,17 +43,17 @@ public enum Expectation {
     /** Servers are unreachable, and streams are re-replicated elsewhere, with temporary tags or fallback placements. */
     FALLEN_BACK(EnumSet.of(IV101, IV104, IV105, IV202, IV204, IV206, IV209, IV210)::contains);
 
-    private final Predicate<Invariant> holds;
+    private final Predicate<Invariant> isExpected;
 
-    Expectation(Predicate<Invariant> holds) {
-        this.holds = holds;
+    Expectation(Predicate<Invariant> isExpected) {
+        this.isExpected = isExpected;
     }
 
     /** Describes each violation of the expected invariants in a sentence. */
-    public List<String> broken(CheckContext evidence) {
-        return Invariants.judge(evidence).stream()
-                .filter(f -> f.verdict() == Verdict.BROKEN && holds.test(f.invariant()))
-                .filter(f -> f.invariant() != IV103 || !MetaChecks.othersAway(evidence))
+    public List<String> broken(CheckContext context) {
+        return Invariants.judge(context).stream()
+                .filter(f -> f.verdict() == Verdict.BROKEN && isExpected.test(f.invariant()))
+                .filter(f -> f.invariant() != IV103 || !MetaChecks.areOnlyPartnersUnreachable(context))
                 .map(f -> f.invariant() + " " + f.invariant().title() + ": " + f.subject() + ": " + f.evidence())
                 .toList();
     }

@@ -74,16 +74,16 @@ public enum Invariant {
     }
 
     /** Returns whether a plan can establish the invariant. Only these are checked at the end of a plan. */
-    boolean planned() {
+    boolean isEstablishedByPlans() {
         return this != IV108 && category != Category.ENVIRONMENT;
     }
 
-    boolean ofStreams() {
+    boolean isAboutStreams() {
         return category == Category.STREAMS;
     }
 
     /** Returns whether the invariant compares the cluster with a baseline snapshot. */
-    public boolean overTime() {
+    public boolean needsBaseline() {
         return category == Category.HISTORY;
     }
 

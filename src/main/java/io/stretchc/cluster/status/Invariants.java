@@ -18,7 +18,7 @@ import java.util.List;
  *       {@link #STREAM_CHECKS}. Ask {@link MembershipView} whether a member is reachable or current; the flags that
  *       leaders report are stale for minutes after a crash. If the snapshot lacks a value, add it to the records in
  *       {@code cluster.snapshot}, read it in {@code cluster.observe}, and describe it in {@code snapshot.schema.json}.
- *   <li>Report to {@link Findings} with a {@link ProblemKind}. A new kind needs a wire name, a position in the order of
+ *   <li>Report to {@link FindingCollector} with a {@link ProblemKind}. A new kind needs a wire name, a position in the order of
  *       severity, and an entry in {@code status.schema.json}.
  *   <li>Pass the {@link Invariant} that is violated, or null for a warning. A new invariant needs a page in {@code
  *       src/docs/codes}, whose last section is the remedy. Its category decides whether plans must establish it; also
@@ -28,54 +28,54 @@ import java.util.List;
  */
 public final class Invariants {
     private interface ClusterCheck {
-        void run(CheckContext context, Findings findings);
+        void run(CheckContext context, FindingCollector findings);
     }
 
     private interface StreamCheck {
-        void run(CheckContext context, StreamState stream, Findings findings);
+        void run(CheckContext context, StreamState stream, FindingCollector findings);
     }
 
     /** Run once for each snapshot. */
     private static final List<ClusterCheck> CLUSTER_CHECKS = List.of(
-            MetaChecks::judge,
-            ServerChecks::present,
-            ServerChecks::versions,
-            ServerChecks::tags,
-            ServerChecks::configurations,
-            ServerChecks::storage,
-            ServerChecks::accounts,
-            ServerChecks::groups,
-            LinkChecks::routes,
+            MetaChecks::checkMetaGroup,
+            ServerChecks::checkPresence,
+            ServerChecks::checkVersions,
+            ServerChecks::checkTags,
+            ServerChecks::checkConfigurations,
+            ServerChecks::checkStorage,
+            ServerChecks::checkAccountLimits,
+            ServerChecks::checkRaftGroupCount,
+            LinkChecks::checkRoutes,
             LinkChecks::checkGateways,
             LinkChecks::checkLeafNodes,
-            LinkChecks::certificates,
-            StreamChecks::declared);
+            LinkChecks::checkCertificates,
+            StreamChecks::checkDeclaredStreamsExist);
 
     /** Run for each stream that has a replica on a reachable server. */
     private static final List<StreamCheck> STREAM_CHECKS = List.of(
             StreamChecks::checkListed,
-            StreamChecks::led,
-            StreamChecks::whole,
+            StreamChecks::checkLeader,
+            StreamChecks::checkReplicaCount,
             StreamChecks::checkFormerMembers,
             StreamChecks::checkUnreachableReplicas,
             StreamChecks::checkLaggingReplicas,
             StreamChecks::checkApiLevels,
-            StreamChecks::limits,
+            StreamChecks::checkLimits,
             ThresholdChecks::checkThresholds,
-            CopyChecks::alike,
-            CopyChecks::origins,
-            CopyChecks::beyond,
-            ConsumerChecks::intact,
-            PlacementChecks::declared,
-            PlacementChecks::placed,
-            PlacementChecks::apart,
-            PlacementChecks::home);
+            ReplicaChecks::checkReplicasMatch,
+            ReplicaChecks::checkOrigins,
+            ReplicaChecks::checkMirrorNotAhead,
+            ConsumerChecks::checkConsumers,
+            PlacementChecks::checkConfiguration,
+            PlacementChecks::checkPlacement,
+            PlacementChecks::checkUniqueTags,
+            PlacementChecks::checkLeaderSite);
 
     private Invariants() {}
 
     /** Returns the problems, the most severe first. */
-    public static List<Problem> troubles(CheckContext context) {
-        return runChecks(context).troubles().stream().distinct().sorted().toList();
+    public static List<Problem> findProblems(CheckContext context) {
+        return runChecks(context).problems().stream().distinct().sorted().toList();
     }
 
     /**
@@ -83,20 +83,23 @@ public final class Invariants {
      * only if the context has a baseline.
      */
     public static List<Finding> judge(CheckContext context) {
-        Findings reported = runChecks(context);
+        FindingCollector reported = runChecks(context);
         var findings = new ArrayList<>(reported.findings());
         boolean hasUnobservedStreams =
-                reported.troubles().stream().anyMatch(p -> p.reason().unclear());
-        String checked = Messages.count(context.who().answering().size(), "server") + " and "
-                + Messages.count(context.now().streams().size(), "stream") + " checked.";
+                reported.problems().stream().anyMatch(p -> p.reason().unclear());
+        String checked = Messages.count(context.membership().answering().size(), "server") + " and "
+                + Messages.count(context.snapshot().streams().size(), "stream") + " checked.";
         for (Invariant invariant : Invariant.values()) {
-            boolean isApplicable = !invariant.overTime() || context.since() != null;
+            boolean isApplicable = !invariant.needsBaseline() || context.baseline() != null;
             if (!isApplicable || reported.findings().stream().anyMatch(f -> f.invariant() == invariant)) {
                 continue;
             }
-            if (hasUnobservedStreams && invariant.ofStreams()) {
+            if (hasUnobservedStreams && invariant.isAboutStreams()) {
                 findings.add(new Finding(
-                        invariant, "cluster", Verdict.UNKNOWN, context.notTold() + "not every stream was seen."));
+                        invariant,
+                        "cluster",
+                        Verdict.UNKNOWN,
+                        context.uncertaintyPrefix() + "not every stream was seen."));
             } else {
                 findings.add(new Finding(invariant, "cluster", Verdict.HOLDS, checked));
             }
@@ -107,27 +110,27 @@ public final class Invariants {
     /** Returns whether a single snapshot shows a violation that a plan can repair. */
     public static boolean needPlan(ResolvedTopology topology, ClusterSnapshot snapshot) {
         return judge(new CheckContext(topology, snapshot, null, null, Configurations.UNKNOWN)).stream()
-                .anyMatch(f -> f.verdict() == Verdict.BROKEN && f.invariant().planned());
+                .anyMatch(f -> f.verdict() == Verdict.BROKEN && f.invariant().isEstablishedByPlans());
     }
 
-    private static Findings runChecks(CheckContext context) {
-        var findings = new Findings(context);
+    private static FindingCollector runChecks(CheckContext context) {
+        var findings = new FindingCollector(context);
         CLUSTER_CHECKS.forEach(check -> check.run(context, findings));
-        for (StreamState stream : context.now().streams()) {
-            int problemsBefore = findings.troubles().size();
+        for (StreamState stream : context.snapshot().streams()) {
+            int problemsBefore = findings.problems().size();
             if (StreamChecks.isObserved(context, stream)) {
                 STREAM_CHECKS.forEach(check -> check.run(context, stream, findings));
             } else {
                 StreamChecks.reportUnobserved(context, stream, findings);
             }
             // Advice on spreading replicas would distract from any other problem of the stream.
-            if (findings.troubles().size() == problemsBefore) {
-                PlacementChecks.spread(context, stream, findings);
+            if (findings.problems().size() == problemsBefore) {
+                PlacementChecks.checkSiteSpread(context, stream, findings);
             }
         }
-        if (context.since() != null) {
-            ServerChecks.since(context, findings);
-            CopyChecks.since(context, findings);
+        if (context.baseline() != null) {
+            ServerChecks.compareWithBaseline(context, findings);
+            ReplicaChecks.compareWithBaseline(context, findings);
         }
         return findings;
     }

@@ -1,11 +1,11 @@
 package io.stretchc.cluster.status;
 
-import static io.stretchc.cluster.status.Findings.SERVERS;
+import static io.stretchc.cluster.status.FindingCollector.SERVERS;
 import static io.stretchc.cluster.status.Invariant.IV402;
 import static io.stretchc.cluster.status.Invariant.IV403;
 import static io.stretchc.cluster.status.Invariant.IV404;
-import static io.stretchc.cluster.status.ProblemKind.CERTIFICATE_ENDS;
-import static io.stretchc.cluster.status.ProblemKind.CERTIFICATE_ENDS_SOON;
+import static io.stretchc.cluster.status.ProblemKind.CERTIFICATE_EXPIRY_CRITICAL;
+import static io.stretchc.cluster.status.ProblemKind.CERTIFICATE_EXPIRY_WARNING;
 import static io.stretchc.cluster.status.ProblemKind.LINK_LOST;
 import static io.stretchc.cluster.status.ProblemKind.ROUTE_MISSING;
 
@@ -40,104 +40,120 @@ final class LinkChecks {
     private LinkChecks() {}
 
     /** Returns the connections of the reachable servers. Older snapshots have none. */
-    private static SortedMap<ServerName, Links> links(CheckContext e) {
-        var all = new TreeMap<ServerName, Links>();
-        e.who().answering().forEach(s -> Optional.ofNullable(s.now().links()).ifPresent(l -> all.put(s.name(), l)));
-        return all;
+    private static SortedMap<ServerName, Links> linksByServer(CheckContext context) {
+        var linksByServer = new TreeMap<ServerName, Links>();
+        context.membership()
+                .answering()
+                .forEach(s -> Optional.ofNullable(s.now().links()).ifPresent(l -> linksByServer.put(s.name(), l)));
+        return linksByServer;
     }
 
     /**
      * Checks that the routes form a full mesh. Messages take one hop at most, so two servers without a route cannot
      * reach each other through a third. One of the two may therefore be only partially observed.
      */
-    static void routes(CheckContext e, Findings f) {
+    static void checkRoutes(CheckContext context, FindingCollector findings) {
         var routes = new TreeMap<ServerName, Set<String>>();
-        links(e).forEach((name, links) -> routes.put(name, new HashSet<>(links.routes())));
+        linksByServer(context).forEach((name, links) -> routes.put(name, new HashSet<>(links.routes())));
         var running = new TreeSet<>(routes.keySet());
-        running.addAll(routes.isEmpty() ? List.of() : e.who().unheard());
-        var pairs = new ArrayList<String>();
+        running.addAll(routes.isEmpty() ? List.of() : context.membership().partiallyObserved());
+        var missingRoutes = new ArrayList<String>();
         var servers = new TreeSet<ServerName>();
-        for (ServerName one : running) {
-            for (ServerName other : running.tailSet(one, false)) {
-                boolean told = routes.containsKey(one) || routes.containsKey(other);
-                if (told
-                        && !routes.getOrDefault(one, Set.of()).contains(other.text())
-                        && !routes.getOrDefault(other, Set.of()).contains(one.text())) {
-                    pairs.add(one + " - " + other);
-                    servers.addAll(List.of(one, other));
+        for (ServerName server : running) {
+            for (ServerName other : running.tailSet(server, false)) {
+                boolean hasReport = routes.containsKey(server) || routes.containsKey(other);
+                if (hasReport
+                        && !routes.getOrDefault(server, Set.of()).contains(other.text())
+                        && !routes.getOrDefault(other, Set.of()).contains(server.text())) {
+                    missingRoutes.add(server + " - " + other);
+                    servers.addAll(List.of(server, other));
                 }
             }
         }
-        if (!pairs.isEmpty()) {
-            List<SiteName> sites = e.cluster().sites(servers);
-            f.cluster(IV402, ROUTE_MISSING, SERVERS, servers, """
+        if (!missingRoutes.isEmpty()) {
+            List<SiteName> sites = context.cluster().sites(servers);
+            findings.addClusterProblem(
+                    IV402,
+                    ROUTE_MISSING,
+                    SERVERS,
+                    servers,
+                    """
                     These servers have no route to each other, so clients at one do not reach what is at the other: %s
-                    (%s %s).""", pairs, sites.size() == 1 ? "site" : "sites", sites);
+                    (%s %s).""",
+                    missingRoutes,
+                    sites.size() == 1 ? "site" : "sites",
+                    sites);
         }
     }
 
-    static void checkGateways(CheckContext e, Findings f) {
-        GatewaySpec gateway = e.cluster().gateway();
+    static void checkGateways(CheckContext context, FindingCollector findings) {
+        GatewaySpec gateway = context.cluster().gateway();
         if (gateway == null) {
             return;
         }
-        SortedMap<ServerName, Links> all = links(e);
+        SortedMap<ServerName, Links> linksByServer = linksByServer(context);
         // The servers of a lab run without the declared gateways.
-        all.keySet()
-                .removeIf(name -> e.who()
+        linksByServer
+                .keySet()
+                .removeIf(name -> context.membership()
                         .server(name)
                         .filter(ServerState::hasGatewayListener)
                         .isEmpty());
-        for (GatewaySpec.Remote remote : gateway.others(e.cluster().name())) {
-            List<ServerName> disconnected = all.entrySet().stream()
+        for (GatewaySpec.Remote remote : gateway.others(context.cluster().name())) {
+            List<ServerName> disconnected = linksByServer.entrySet().stream()
                     .filter(entry -> !entry.getValue().gateways().contains(remote.name()))
                     .map(Map.Entry::getKey)
                     .toList();
             String text =
                     "These servers have no gateway connection to the cluster " + Messages.of(remote.name()) + ": ";
-            f.servers(IV404, LINK_LOST, disconnected, text);
+            findings.addProblemOfServers(IV404, LINK_LOST, disconnected, text);
         }
     }
 
-    static void checkLeafNodes(CheckContext e, Findings f) {
-        SortedMap<ServerName, Links> all = links(e);
-        if (all.isEmpty()) {
+    static void checkLeafNodes(CheckContext context, FindingCollector findings) {
+        SortedMap<ServerName, Links> linksByServer = linksByServer(context);
+        if (linksByServer.isEmpty()) {
             return;
         }
         var connected = new HashSet<String>();
-        for (Links links : all.values()) {
-            List<String> leafs = links.leafs();
-            if (leafs == null) {
+        for (Links links : linksByServer.values()) {
+            List<String> leafNodes = links.leafNodes();
+            if (leafNodes == null) {
                 return; // any leaf node may be connected to this server
             }
-            connected.addAll(leafs);
+            connected.addAll(leafNodes);
         }
-        for (ClusterModel leaf : e.topology().leafClusters()) {
-            List<ServerName> lost = leaf.servers().stream()
+        for (ClusterModel leaf : context.topology().leafClusters()) {
+            List<ServerName> disconnected = leaf.servers().stream()
                     .map(ServerModel::name)
                     .filter(n -> !leaf.remotes().isEmpty() && !connected.contains(n.text()))
                     .toList();
             String text = "These servers of the leaf cluster " + Messages.of(leaf.name()) + " are not connected: ";
-            f.servers(IV404, LINK_LOST, lost, text);
+            findings.addProblemOfServers(IV404, LINK_LOST, disconnected, text);
         }
     }
 
-    static void certificates(CheckContext e, Findings f) {
-        SortedMap<ServerName, String> critical = findExpiring(e, CERTIFICATE_CRITICAL_DAYS);
-        SortedMap<ServerName, String> soon = findExpiring(e, CERTIFICATE_WARNING_DAYS);
+    static void checkCertificates(CheckContext context, FindingCollector findings) {
+        SortedMap<ServerName, String> critical = findExpiring(context, CERTIFICATE_CRITICAL_DAYS);
+        SortedMap<ServerName, String> soon = findExpiring(context, CERTIFICATE_WARNING_DAYS);
         if (!critical.isEmpty()) {
-            f.servers(IV403, CERTIFICATE_ENDS, critical.keySet(), describeExpiry(critical, CERTIFICATE_CRITICAL_DAYS));
+            findings.addProblemOfServers(
+                    IV403,
+                    CERTIFICATE_EXPIRY_CRITICAL,
+                    critical.keySet(),
+                    describeExpiry(critical, CERTIFICATE_CRITICAL_DAYS));
         } else if (!soon.isEmpty()) {
-            f.servers(null, CERTIFICATE_ENDS_SOON, soon.keySet(), describeExpiry(soon, CERTIFICATE_WARNING_DAYS));
+            findings.addProblemOfServers(
+                    null, CERTIFICATE_EXPIRY_WARNING, soon.keySet(), describeExpiry(soon, CERTIFICATE_WARNING_DAYS));
         }
     }
 
     /** Returns the expiry times that are less than the given number of days away, by each server's own clock. */
-    private static SortedMap<ServerName, String> findExpiring(CheckContext e, int days) {
+    private static SortedMap<ServerName, String> findExpiring(CheckContext context, int days) {
         var expiries = new TreeMap<ServerName, String>();
-        links(e).forEach((server, links) -> {
-            String expiry = links.certificate();
-            if (expiry != null && left(links.at(), expiry).toDays() < days) {
+        linksByServer(context).forEach((server, links) -> {
+            String expiry = links.certificateExpiry();
+            if (expiry != null && timeBetween(links.serverTime(), expiry).toDays() < days) {
                 expiries.put(server, expiry);
             }
         });
@@ -149,7 +165,7 @@ final class LinkChecks {
         return "Certificates end within " + days + " days, the first on " + firstDate + ", on";
     }
 
-    private static Duration left(String now, String end) {
+    private static Duration timeBetween(String now, String end) {
         return Duration.between(OffsetDateTime.parse(now), OffsetDateTime.parse(end));
     }
 }

@@ -8,60 +8,64 @@ import java.util.List;
 /**
  * Adds the next steps that no plan can take.
  *
- * @param ending the topology and connection options with which each suggested command ends
+ * @param commandSuffix the topology and connection options with which each suggested command ends
  * @param steps the steps so far, to which this class appends
  */
-record ManualActionAdvisor(Situation at, String ending, List<NextStep> steps) {
-    void add() {
-        if (!at.doubled().isEmpty()) {
-            look("Two processes have one name, and no plan is possible while both run. Stop the one that started last,"
-                    + " and keep it from starting again: " + String.join("; ", at.doubled()) + ". Then look again:");
+record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextStep> steps) {
+    void addSteps() {
+        if (!inputs.duplicateProcesses().isEmpty()) {
+            addCheckAgainStep(
+                    "Two processes have one name, and no plan is possible while both run. Stop the one that started last,"
+                            + " and keep it from starting again: " + String.join("; ", inputs.duplicateProcesses())
+                            + ". Then look again:");
             return;
         }
-        var late = new ArrayList<>(at.who().unheard());
-        late.removeAll(at.with(ProblemKind.ROUTE_MISSING));
-        if (!late.isEmpty()) {
-            look(CensusText.unheard(late)
+        var slowServers = new ArrayList<>(inputs.membership().partiallyObserved());
+        slowServers.removeAll(inputs.serversWith(ProblemKind.ROUTE_MISSING));
+        if (!slowServers.isEmpty()) {
+            addCheckAgainStep(CensusText.unheard(slowServers)
                     + " Change nothing on this ground. Look again, best on a machine near the servers:");
         }
-        copies();
-        if (at.meta().isolated()) {
-            say("Check the links between the servers: they answer but do not reach the meta leader.");
+        addDataProtectionSteps();
+        if (inputs.meta().isolated()) {
+            addManualStep("Check the links between the servers: they answer but do not reach the meta leader.");
         }
-        List<ServerName> silent = at.who().silent();
-        if (at.meta().rescue() && !silent.isEmpty()) {
-            say("Do not start " + Messages.all(silent)
+        List<ServerName> unreachable = inputs.membership().unreachable();
+        if (inputs.meta().rescue() && !unreachable.isEmpty()) {
+            addManualStep("Do not start " + Messages.all(unreachable)
                     + " yet: a rescue runs, for 5 minutes at most, and meanwhile each half of the cluster could elect a"
                     + " leader of its own. `stretchc apply` starts servers when it is safe.");
         }
-        streams();
-        boolean led = at.meta().size() == 0 || at.meta().leader() != null;
-        if (led && (at.catchingUp() > 0 || !at.meta().behind().isEmpty())) {
+        addStreamRemedies();
+        boolean hasMetaLeader = inputs.meta().size() == 0 || inputs.meta().leader() != null;
+        if (hasMetaLeader
+                && (inputs.countCatchingUp() > 0 || !inputs.meta().lagging().isEmpty())) {
             steps.add(NextStep.run(
                     NextStep.Kind.CHECK_AGAIN,
                     "Replicas are catching up by themselves. If one stays behind for minutes, let"
                             + " another server lead its stream: `nats stream cluster step-down STREAM`. Watch them:",
-                    "stretchc status --watch " + ending));
+                    "stretchc status --watch " + commandSuffix));
         }
-        ahead();
+        addInvariantRemedies();
     }
 
     /**
      * Protects replicas with messages that no other has. These steps come first, because others can discard the
      * messages.
      */
-    private void copies() {
-        for (Problem t : at.troubles()) {
-            if (t.reason() == ProblemKind.LEADER_BEHIND) {
-                say("Only " + Messages.of(t.servers().get(1)) + " has all messages of " + Messages.of(t.stream())
-                        + ". Do not stop or restart it, and stop the writers.");
-            } else if (t.reason() == ProblemKind.WENT_BACK) {
-                say("Acknowledged messages of " + Messages.of(t.stream())
+    private void addDataProtectionSteps() {
+        for (Problem problem : inputs.problems()) {
+            if (problem.reason() == ProblemKind.LEADER_BEHIND) {
+                addManualStep("Only " + Messages.of(problem.servers().get(1)) + " has all messages of "
+                        + Messages.of(problem.stream()) + ". Do not stop or restart it, and stop the writers.");
+            } else if (problem.reason() == ProblemKind.MESSAGES_LOST) {
+                addManualStep("Acknowledged messages of " + Messages.of(problem.stream())
                         + " may be lost. Save the store of every server that ever had a copy before you start, stop or"
                         + " empty it.");
-            } else if (t.reason() == ProblemKind.REST_SILENT) {
-                say("Copy the store of " + Messages.all(t.servers()) + " before you start it: the copies of "
-                        + Messages.of(t.stream()) + " that answer are empty, and can overwrite what it has.");
+            } else if (problem.reason() == ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE) {
+                addManualStep("Copy the store of " + Messages.all(problem.servers())
+                        + " before you start it: the copies of " + Messages.of(problem.stream())
+                        + " that answer are empty, and can overwrite what it has.");
             }
         }
     }
@@ -70,51 +74,53 @@ record ManualActionAdvisor(Situation at, String ending, List<NextStep> steps) {
      * Adds the remedies of violations that no plan repairs. If there is no other step, adds those of all violations, so
      * that {@code status} and {@code verify} never just refer to each other.
      */
-    private void ahead() {
+    private void addInvariantRemedies() {
         boolean hasNoOtherStep = steps.isEmpty();
-        if (at.has(ProblemKind.CERTIFICATE_ENDS_SOON)) {
+        if (inputs.hasProblem(ProblemKind.CERTIFICATE_EXPIRY_WARNING)) {
             addRemedy(Invariant.IV403);
         }
-        Invariants.judge(at.evidence()).stream()
+        Invariants.judge(inputs.context()).stream()
                 .filter(f -> f.verdict() == Verdict.BROKEN)
                 .map(Finding::invariant)
                 .distinct()
-                .filter(invariant -> hasNoOtherStep || !invariant.planned())
+                .filter(invariant -> hasNoOtherStep || !invariant.isEstablishedByPlans())
                 .forEach(this::addRemedy);
     }
 
-    private void streams() {
-        List<ServerName> silent = at.who().silent();
-        List<ServerName> unheard = at.who().unheard();
-        boolean leaderless = at.evidence().now().streams().stream()
-                .anyMatch(s -> s.now().leader() == null && at.who().quorate(s));
-        if (leaderless && unheard.isEmpty() && !at.has(ProblemKind.STORAGE_FULL)) {
+    private void addStreamRemedies() {
+        List<ServerName> unreachable = inputs.membership().unreachable();
+        List<ServerName> partiallyObserved = inputs.membership().partiallyObserved();
+        boolean leaderless = inputs.context().snapshot().streams().stream()
+                .anyMatch(s -> s.now().leader() == null && inputs.membership().hasQuorum(s));
+        if (leaderless && partiallyObserved.isEmpty() && !inputs.hasProblem(ProblemKind.STORAGE_FULL)) {
             addRemedy(Invariant.IV204);
         }
-        if (at.has(ProblemKind.TOO_FEW_SERVERS) && silent.isEmpty()) {
+        if (inputs.hasProblem(ProblemKind.TOO_FEW_SERVERS) && unreachable.isEmpty()) {
             addRemedy(Invariant.IV202);
         }
-        if (at.has(ProblemKind.ORIGIN_SILENT)) {
+        if (inputs.hasProblem(ProblemKind.ORIGIN_UNREACHABLE)) {
             addRemedy(Invariant.IV211);
         }
-        if (at.has(ProblemKind.NO_COPY) && silent.isEmpty() && unheard.isEmpty()) {
+        if (inputs.hasProblem(ProblemKind.NO_REACHABLE_REPLICA)
+                && unreachable.isEmpty()
+                && partiallyObserved.isEmpty()) {
             addRemedy(Invariant.IV201);
         }
     }
 
-    private void look(String text) {
-        steps.add(NextStep.run(NextStep.Kind.CHECK_AGAIN, text, "stretchc status " + ending));
+    private void addCheckAgainStep(String text) {
+        steps.add(NextStep.run(NextStep.Kind.CHECK_AGAIN, text, "stretchc status " + commandSuffix));
     }
 
     /** Adds the remedy of an invariant, unless an earlier step, such as a planner's refusal, already quotes it. */
     private void addRemedy(Invariant invariant) {
-        String text = invariant.wayOut().replace("TOPOLOGY", ending);
+        String text = invariant.wayOut().replace("TOPOLOGY", commandSuffix);
         if (steps.stream().noneMatch(step -> step.text().endsWith(text))) {
-            say(text);
+            addManualStep(text);
         }
     }
 
-    private void say(String text) {
+    private void addManualStep(String text) {
         steps.add(NextStep.manual(text));
     }
 }

@@ -30,7 +30,7 @@ public final class MembershipView {
     private final MetaGroup meta;
     private final SortedMap<String, ServerState> answering = new TreeMap<>();
     private final SortedMap<String, ServerState> partners = new TreeMap<>();
-    private final List<ServerName> unheard;
+    private final List<ServerName> partiallyObserved;
     private final SortedMap<String, ServerModel> declared = new TreeMap<>();
     private final SortedMap<String, ServerModel> standIns = new TreeMap<>();
 
@@ -42,7 +42,7 @@ public final class MembershipView {
                 .filter(s -> s.cluster().equals(name) && !s.greetedOnly())
                 .forEach(s -> answering.putIfAbsent(s.peer(), s));
         snapshot.partners().forEach(s -> partners.putIfAbsent(s.peer(), s));
-        unheard = snapshot.unheard();
+        partiallyObserved = snapshot.unheard();
         cluster.all()
                 .forEach(s -> (s.role() == Role.STAND_IN ? standIns : declared)
                         .putIfAbsent(s.name().peerId(), s));
@@ -55,8 +55,8 @@ public final class MembershipView {
                 .toList();
     }
 
-    List<ServerName> answering(Predicate<ServerState> which) {
-        return answering().stream().filter(which).map(ServerState::name).toList();
+    List<ServerName> respondingNames(Predicate<ServerState> filter) {
+        return answering().stream().filter(filter).map(ServerState::name).toList();
     }
 
     /** Returns the responding servers of connected clusters that vote in the same meta group. */
@@ -70,7 +70,7 @@ public final class MembershipView {
     }
 
     /** Returns whether a member is a server of a connected cluster. */
-    boolean partner(Member member) {
+    boolean isPartner(Member member) {
         return partners.containsKey(member.peer());
     }
 
@@ -78,41 +78,41 @@ public final class MembershipView {
      * Returns the servers that run but whose replicas are unknown. Nothing may be reported as missing, or declared
      * lost, just because they did not report it.
      */
-    public List<ServerName> unheard() {
-        return unheard;
+    public List<ServerName> partiallyObserved() {
+        return partiallyObserved;
     }
 
     /** Returns the partially observed servers among the members of a group; all of them if the members are unknown. */
-    public List<ServerName> unheard(List<Member> members) {
-        return unheard().stream()
+    public List<ServerName> partiallyObserved(List<Member> members) {
+        return partiallyObserved().stream()
                 .filter(n -> members.isEmpty() || members.stream().anyMatch(m -> m.is(n)))
                 .toList();
     }
 
     /** Returns whether a member is neither alive nor partially observed. */
     public boolean silent(Member member) {
-        return !alive(member) && !member.on(unheard);
+        return !isAlive(member) && !member.on(partiallyObserved);
     }
 
     /** Returns whether a member is alive and keeps up with its leader. */
     public boolean works(Member member) {
-        return alive(member) && member.keepsUp();
+        return isAlive(member) && member.keepsUp();
     }
 
     /** Returns whether a member is alive but does not keep up with its leader. */
-    public boolean lags(Member member) {
-        return alive(member) && !member.keepsUp();
+    public boolean isLagging(Member member) {
+        return isAlive(member) && !member.keepsUp();
     }
 
     /** Returns whether a member is stale: the topology does not declare it, or it was removed from the meta group. */
-    public boolean gone(Member member) {
-        return !known(member.peer()) || (meta.now().leader() != null && !meta.counts(member.peer()));
+    public boolean isStale(Member member) {
+        return !isKnownPeer(member.peer()) || (meta.now().leader() != null && !meta.counts(member.peer()));
     }
 
     /** Returns the declared servers that neither responded nor are known to run. */
-    public List<ServerName> silent() {
+    public List<ServerName> unreachable() {
         return ServerModel.names(cluster.servers()).stream()
-                .filter(n -> !answering.containsKey(n.peerId()) && !unheard.contains(n))
+                .filter(n -> !answering.containsKey(n.peerId()) && !partiallyObserved.contains(n))
                 .sorted()
                 .toList();
     }
@@ -128,21 +128,21 @@ public final class MembershipView {
     }
 
     /** Returns the members that are alive and whose servers match the predicate. */
-    List<Member> on(List<Member> members, Predicate<ServerState> which) {
+    List<Member> filterByServer(List<Member> members, Predicate<ServerState> filter) {
         return members.stream()
-                .filter(m -> alive(m) && server(m).filter(which).isPresent())
+                .filter(m -> isAlive(m) && server(m).filter(filter).isPresent())
                 .toList();
     }
 
     /** Returns whether a member's server responded and has not disabled JetStream. */
-    public boolean alive(Member member) {
+    public boolean isAlive(Member member) {
         ServerState server = answering.getOrDefault(member.peer(), partners.get(member.peer()));
         return server != null && server.jetstream() != ServerState.JetStream.DISABLED;
     }
 
     /** Returns whether enough members of a stream are alive to elect a leader. */
-    boolean quorate(StreamState stream) {
-        return stream.members().stream().filter(this::alive).count()
+    boolean hasQuorum(StreamState stream) {
+        return stream.members().stream().filter(this::isAlive).count()
                 >= Quorum.of(stream.members().size());
     }
 
@@ -153,7 +153,7 @@ public final class MembershipView {
     }
 
     /** Returns whether a peer is a declared regular or standby server, or a server of a connected cluster. */
-    public boolean known(String peer) {
+    public boolean isKnownPeer(String peer) {
         return declared.containsKey(peer) || standIns.containsKey(peer) || partners.containsKey(peer);
     }
 
@@ -162,10 +162,10 @@ public final class MembershipView {
      * tags distinguish the two.
      */
     public Optional<ServerModel> model(ServerState server) {
-        ServerModel usual = declared.get(server.peer());
+        ServerModel regular = declared.get(server.peer());
         ServerModel standIn = standIns.get(server.peer());
-        boolean standsIn = usual != null && standIn != null && standIn.standsIn(server.tags(), usual);
-        return Optional.ofNullable(usual == null || standsIn ? standIn : usual);
+        boolean standsIn = regular != null && standIn != null && standIn.standsIn(server.tags(), regular);
+        return Optional.ofNullable(regular == null || standsIn ? standIn : regular);
     }
 
     /** Returns whether a running server is declared, and its declaration matches the predicate. */
@@ -177,22 +177,22 @@ public final class MembershipView {
      * Returns the unreachable declared servers that an undeclared one may have been renamed from: those with the same
      * tags, apart from the unique tag.
      */
-    List<ServerName> former(ServerState stranger) {
+    List<ServerName> findPossibleFormerNames(ServerState undeclared) {
         return cluster.servers().stream()
                 .filter(m -> !answering.containsKey(m.name().peerId()))
-                .filter(m -> common(m.tags()).equals(common(stranger.tags())))
+                .filter(m -> withoutUniqueTag(m.tags()).equals(withoutUniqueTag(undeclared.tags())))
                 .map(ServerModel::name)
                 .sorted()
                 .toList();
     }
 
-    private List<String> common(List<String> tags) {
+    private List<String> withoutUniqueTag(List<String> tags) {
         String unique = cluster.uniqueTag().prefix();
         return Tag.folded(tags).stream().filter(t -> !Tag.isUnique(t, unique)).toList();
     }
 
     /** Counts the reachable servers that match a stream's placement and are not members of it yet. */
-    long able(StreamState stream) {
+    long countSpareServers(StreamState stream) {
         return answering().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.ENABLED)
                 .filter(s -> has(s, m -> m.role() == Role.SERVER || m.role() == Role.REPLACEMENT))
@@ -202,19 +202,19 @@ public final class MembershipView {
     }
 
     /** Returns the arbiters, stand-ins and replacements that responded. */
-    public List<ServerState> guests() {
+    public List<ServerState> runningStandbys() {
         return answering().stream()
                 .filter(s -> has(s, m -> m.role() != Role.SERVER))
                 .toList();
     }
 
     /** Returns the declared tags that a server runs without. */
-    public List<String> lacking(ServerState server) {
+    public List<String> missingTags(ServerState server) {
         return model(server).map(m -> minus(m.tags(), server.tags())).orElse(List.of());
     }
 
     /** Returns the tags that a server runs with although they are not declared. */
-    public List<String> beyond(ServerState server) {
+    public List<String> extraTags(ServerState server) {
         return model(server)
                 .filter(ServerModel::declared)
                 .map(m -> minus(server.tags(), m.tags()))

@@ -1,7 +1,7 @@
 package io.stretchc.cluster.status;
 
-import static io.stretchc.cluster.status.Findings.META;
-import static io.stretchc.cluster.status.Findings.text;
+import static io.stretchc.cluster.status.FindingCollector.META_GROUP;
+import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV101;
 import static io.stretchc.cluster.status.Invariant.IV102;
 import static io.stretchc.cluster.status.Invariant.IV103;
@@ -11,13 +11,13 @@ import static io.stretchc.cluster.status.Invariant.IV208;
 import static io.stretchc.cluster.status.ProblemKind.MEMBER_UNKNOWN;
 import static io.stretchc.cluster.status.ProblemKind.META_BEHIND;
 import static io.stretchc.cluster.status.ProblemKind.META_LEADERLESS;
-import static io.stretchc.cluster.status.ProblemKind.META_LEADER_AWAY;
+import static io.stretchc.cluster.status.ProblemKind.META_LEADER_MISPLACED;
 import static io.stretchc.cluster.status.ProblemKind.META_SPLIT;
 import static io.stretchc.cluster.status.ProblemKind.META_VIEWS_DIFFER;
 import static io.stretchc.cluster.status.ProblemKind.QUORUM_LOWERED;
-import static io.stretchc.cluster.status.ProblemKind.RESERVE_RUNS;
 import static io.stretchc.cluster.status.ProblemKind.SERVER_LEFT_OUT;
-import static io.stretchc.cluster.status.ProblemKind.SERVER_SILENT;
+import static io.stretchc.cluster.status.ProblemKind.SERVER_UNREACHABLE;
+import static io.stretchc.cluster.status.ProblemKind.STANDBY_RUNNING;
 
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
@@ -36,71 +36,74 @@ import java.util.List;
 final class MetaChecks {
     private MetaChecks() {}
 
-    static void judge(CheckContext e, Findings f) {
-        if (!e.cluster().hasMetaGroup()) {
+    static void checkMetaGroup(CheckContext context, FindingCollector findings) {
+        if (!context.cluster().hasMetaGroup()) {
             return;
         }
-        quorum(e, f);
-        List<ServerName> claims = e.now().meta().now().claims();
+        checkQuorum(context, findings);
+        List<ServerName> claims = context.snapshot().meta().now().claims();
         if (claims.isEmpty()) {
-            f.addMetaGroupProblem(IV101, META_LEADERLESS, claims, "No server claims to be the leader.");
+            findings.addMetaGroupProblem(IV101, META_LEADERLESS, claims, "No server claims to be the leader.");
         } else if (claims.size() > 1) {
-            f.addMetaGroupProblem(IV101, META_SPLIT, claims, "%s%s.", CensusText.CLAIMS, claims);
+            findings.addMetaGroupProblem(IV101, META_SPLIT, claims, "%s%s.", CensusText.CLAIMS, claims);
         }
-        ServerName leader = e.now().meta().now().leader();
+        ServerName leader = context.snapshot().meta().now().leader();
         if (leader == null) {
-            for (Invariant i : List.of(IV102, IV103, IV208)) {
-                f.unknown(i, META, "The meta group has no leader that could tell.");
+            for (Invariant invariant : List.of(IV102, IV103, IV208)) {
+                findings.addUnknown(invariant, META_GROUP, "The meta group has no leader that could tell.");
             }
             return;
         }
-        named(e, f, leader);
-        members(e, f);
-        current(e, f);
-        home(e, f, leader);
+        checkLeaderAgreement(context, findings, leader);
+        checkMembers(context, findings);
+        checkMembersCurrent(context, findings);
+        checkLeaderSite(context, findings, leader);
     }
 
     /** Checks that all servers name the same leader. Followers on 2.10 to 2.14 name a dead one for more than 20 s. */
-    private static void named(CheckContext e, Findings f, ServerName leader) {
-        List<ServerName> others = e.who()
-                .answering(s -> s.jetstream() != JetStream.DISABLED
+    private static void checkLeaderAgreement(CheckContext context, FindingCollector findings, ServerName leader) {
+        List<ServerName> dissenting = context.membership()
+                .respondingNames(s -> s.jetstream() != JetStream.DISABLED
                         && s.now().meta() != null
                         && !leader.equals(s.now().meta().leader()));
-        if (!others.isEmpty()) {
-            f.addMetaGroupProblem(IV101, META_VIEWS_DIFFER, others, """
-                    `%s` leads the meta group, but these servers name another leader or none: %s.""", leader, others);
+        if (!dissenting.isEmpty()) {
+            findings.addMetaGroupProblem(IV101, META_VIEWS_DIFFER, dissenting, """
+                    `%s` leads the meta group, but these servers name another leader or none: %s.""", leader, dissenting);
         }
     }
 
     /** Compares the leader's list of members, which is authoritative, with the topology. */
-    private static void members(CheckContext e, Findings f) {
-        MetaGroup meta = e.now().meta();
-        List<ServerName> voters = ServerModel.names(e.cluster().voters());
+    private static void checkMembers(CheckContext context, FindingCollector findings) {
+        MetaGroup meta = context.snapshot().meta();
+        List<ServerName> voters = ServerModel.names(context.cluster().voters());
         List<ServerName> absent =
                 voters.stream().filter(n -> !meta.counts(n)).sorted().toList();
-        List<Member> beyond = meta.members().stream()
-                .filter(m -> voters.stream().noneMatch(m::is) && !e.who().partner(m))
+        List<Member> extra = meta.members().stream()
+                .filter(m -> voters.stream().noneMatch(m::is)
+                        && !context.membership().isPartner(m))
                 .toList();
         if (!absent.isEmpty()) {
-            f.addMetaGroupProblem(IV102, SERVER_LEFT_OUT, absent, """
+            findings.addMetaGroupProblem(IV102, SERVER_LEFT_OUT, absent, """
                     The meta group does not count %s, so no stream is placed there. `stretchc plan` takes back what a
                     recovery removed.""", absent);
         }
-        if (e.who().sharesMetaGroup()) {
+        if (context.membership().sharesMetaGroup()) {
             return; // members that this topology lacks may belong to a connected cluster
         }
-        if (!beyond.isEmpty()) {
-            f.addMetaGroupProblem(IV102, RESERVE_RUNS, e.names(beyond), """
-                    The meta group also counts %s.""", beyond);
+        if (!extra.isEmpty()) {
+            findings.addMetaGroupProblem(IV102, STANDBY_RUNNING, context.namesOf(extra), """
+                    The meta group also counts %s.""", extra);
         } else if (absent.isEmpty()
-                && meta.size() != voters.size() + e.who().partners().size()) {
-            f.addMetaGroupProblem(IV102, MEMBER_UNKNOWN, List.of(), """
+                && meta.size()
+                        != voters.size() + context.membership().partners().size()) {
+            findings.addMetaGroupProblem(IV102, MEMBER_UNKNOWN, List.of(), """
                     The meta group counts %s members, but the topology has %s.""", meta.size(), voters.size());
         }
-        List<Member> unknown =
-                beyond.stream().filter(m -> !e.who().known(m.peer())).toList();
+        List<Member> unknown = extra.stream()
+                .filter(m -> !context.membership().isKnownPeer(m.peer()))
+                .toList();
         if (!unknown.isEmpty()) {
-            f.addMetaGroupProblem(IV105, MEMBER_UNKNOWN, e.names(unknown), """
+            findings.addMetaGroupProblem(IV105, MEMBER_UNKNOWN, context.namesOf(unknown), """
                     The meta group counts members that the topology does not have: %s.""", unknown);
         }
     }
@@ -108,37 +111,46 @@ final class MetaChecks {
     /**
      * Returns whether only members in connected clusters are unreachable. No plan for this cluster can bring them back.
      */
-    static boolean othersAway(CheckContext e) {
-        List<Member> members = e.now().meta().members();
-        return e.who().sharesMetaGroup()
-                && members.stream().noneMatch(e.who()::lags)
+    static boolean areOnlyPartnersUnreachable(CheckContext context) {
+        List<Member> members = context.snapshot().meta().members();
+        return context.membership().sharesMetaGroup()
+                && members.stream().noneMatch(context.membership()::isLagging)
                 && members.stream()
-                        .filter(e.who()::silent)
-                        .allMatch(m -> e.topology().everyName().stream().noneMatch(m::is));
+                        .filter(context.membership()::silent)
+                        .allMatch(m -> context.topology().everyName().stream().noneMatch(m::is));
     }
 
-    private static void current(CheckContext e, Findings f) {
-        MetaGroup meta = e.now().meta();
-        List<Member> silent = meta.members().stream().filter(e.who()::silent).toList();
-        if (!silent.isEmpty()) {
-            int left = meta.size() - silent.size();
-            f.addMetaGroupProblem(
-                    IV103, SERVER_SILENT, e.names(silent), """
+    private static void checkMembersCurrent(CheckContext context, FindingCollector findings) {
+        MetaGroup meta = context.snapshot().meta();
+        List<Member> unreachable =
+                meta.members().stream().filter(context.membership()::silent).toList();
+        if (!unreachable.isEmpty()) {
+            int remaining = meta.size() - unreachable.size();
+            findings.addMetaGroupProblem(
+                    IV103,
+                    SERVER_UNREACHABLE,
+                    context.namesOf(unreachable),
+                    """
                     %s of %s members answer, %s are needed; these do not answer:
-                    %s.""", left, meta.size(), meta.majority(), silent);
+                    %s.""",
+                    remaining,
+                    meta.size(),
+                    meta.majority(),
+                    unreachable);
         }
-        List<Member> behind = meta.members().stream().filter(e.who()::lags).toList();
-        if (!behind.isEmpty()) {
-            f.addMetaGroupProblem(IV103, META_BEHIND, e.names(behind), """
-                    These members do not keep up with the leader: %s.""", behind);
+        List<Member> lagging =
+                meta.members().stream().filter(context.membership()::isLagging).toList();
+        if (!lagging.isEmpty()) {
+            findings.addMetaGroupProblem(IV103, META_BEHIND, context.namesOf(lagging), """
+                    These members do not keep up with the leader: %s.""", lagging);
         }
     }
 
     /** Checks for a lowered quorum. A rescue (2.15) is per server and in memory; earlier versions cannot lower it. */
-    private static void quorum(CheckContext e, Findings f) {
+    private static void checkQuorum(CheckContext context, FindingCollector findings) {
         var lowered = new ArrayList<ServerName>();
         String numbers = "";
-        for (ServerState server : e.who().answering()) {
+        for (ServerState server : context.membership().answering()) {
             MetaView view = server.now().meta();
             if (view == null || view.clusterSize() <= 0) {
                 continue;
@@ -151,18 +163,18 @@ final class MetaChecks {
                         %s of %s members can decide, and a majority is %s, on""", view.quorumNeeded(), size, natural);
             }
         }
-        f.servers(IV104, QUORUM_LOWERED, lowered, numbers + " ");
+        findings.addProblemOfServers(IV104, QUORUM_LOWERED, lowered, numbers + " ");
     }
 
-    private static void home(CheckContext e, Findings f, ServerName leader) {
-        List<SiteName> preferred = e.topology().source().sites().stream()
+    private static void checkLeaderSite(CheckContext context, FindingCollector findings, ServerName leader) {
+        List<SiteName> preferred = context.topology().source().sites().stream()
                 .filter(Site::preferredLeader)
                 .map(Site::name)
                 .toList();
         if (!preferred.isEmpty()
-                && !e.who().sharesMetaGroup()
-                && e.site(leader).filter(preferred::contains).isEmpty()) {
-            f.addMetaGroupProblem(IV208, META_LEADER_AWAY, List.of(leader), """
+                && !context.membership().sharesMetaGroup()
+                && context.homeSiteOf(leader).filter(preferred::contains).isEmpty()) {
+            findings.addMetaGroupProblem(IV208, META_LEADER_MISPLACED, List.of(leader), """
                     `%s` leads the meta group, but its leader belongs in %s.""", leader, preferred);
         }
     }

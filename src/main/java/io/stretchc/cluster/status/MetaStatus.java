@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param isolated whether a quorum is running, but the leader reports too many of its members as offline
  * @param unknown members that the topology does not declare, by name or peer id
  * @param leftOut declared servers that respond but are not members
- * @param behind members that respond but do not keep up with the leader
+ * @param lagging members that respond but do not keep up with the leader
  */
 public record MetaStatus(
         @JsonProperty("leader") @Nullable ServerName leader,
@@ -39,33 +39,45 @@ public record MetaStatus(
         @JsonProperty("isolated") boolean isolated,
         @JsonProperty("unknown") List<String> unknown,
         @JsonProperty("left_out") List<ServerName> leftOut,
-        @JsonProperty("behind") List<ServerName> behind) {
-    static MetaStatus of(CheckContext e, List<Problem> troubles) {
-        MetaGroup group = e.now().meta();
+        @JsonProperty("behind") List<ServerName> lagging) {
+    static MetaStatus of(CheckContext context, List<Problem> problems) {
+        MetaGroup group = context.snapshot().meta();
         ServerName leader = group.now().leader();
-        int natural = group.size() == 0 ? 0 : group.majority();
-        boolean rescue = e.who().answering().stream()
+        int majority = group.size() == 0 ? 0 : group.majority();
+        boolean rescue = context.membership().answering().stream()
                 .anyMatch(s -> s.now().meta() != null && s.now().meta().rescue());
-        int needed = rescue ? e.now().quorum() : natural;
-        List<Member> there =
-                group.members().stream().filter(m -> !e.who().silent(m)).toList();
-        int live = leader == null ? votes(e) : there.size();
-        int margin = Math.max(0, live - needed);
-        long reached = there.stream().filter(m -> !m.now().offline()).count();
-        boolean isolated = leader != null && live >= needed && reached < needed;
+        int quorum = rescue ? context.snapshot().quorum() : majority;
+        List<Member> running = group.members().stream()
+                .filter(m -> !context.membership().silent(m))
+                .toList();
+        int live = leader == null ? countVoters(context) : running.size();
+        int faultTolerance = Math.max(0, live - quorum);
+        long reached = running.stream().filter(m -> !m.now().offline()).count();
+        boolean isolated = leader != null && live >= quorum && reached < quorum;
         List<String> unknown = group.members().stream()
-                .filter(m -> !e.who().known(m.peer()))
+                .filter(m -> !context.membership().isKnownPeer(m.peer()))
                 .map(Member::label)
                 .toList();
-        List<ServerName> left = here(e, troubles, ProblemKind.SERVER_LEFT_OUT);
-        List<ServerName> behind = here(e, troubles, ProblemKind.META_BEHIND);
+        List<ServerName> leftOut = respondingWithProblem(context, problems, ProblemKind.SERVER_LEFT_OUT);
+        List<ServerName> lagging = respondingWithProblem(context, problems, ProblemKind.META_BEHIND);
         return new MetaStatus(
-                leader, group.size(), needed, natural, live, margin, rescue, isolated, unknown, left, behind);
+                leader,
+                group.size(),
+                quorum,
+                majority,
+                live,
+                faultTolerance,
+                rescue,
+                isolated,
+                unknown,
+                leftOut,
+                lagging);
     }
 
-    private static List<ServerName> here(CheckContext e, List<Problem> troubles, ProblemKind reason) {
-        return Problem.servers(troubles, reason).stream()
-                .filter(n -> e.who().server(n).isPresent())
+    private static List<ServerName> respondingWithProblem(
+            CheckContext context, List<Problem> problems, ProblemKind kind) {
+        return Problem.servers(problems, kind).stream()
+                .filter(n -> context.membership().server(n).isPresent())
                 .toList();
     }
 
@@ -73,16 +85,16 @@ public record MetaStatus(
      * Counts the reachable servers that vote while there is no leader. Members always do. New servers do up to 2.11,
      * and at best all together up to 2.12.13 and 2.14.3.
      */
-    private static int votes(CheckContext e) {
-        List<ServerName> declared = ServerModel.names(e.cluster().voters());
-        SortedSet<ServerName> members = e.now().metaMembers(declared).orElse(new TreeSet<>(declared));
-        List<ServerState> voting = e.who().answering().stream()
+    private static int countVoters(CheckContext context) {
+        List<ServerName> declared = ServerModel.names(context.cluster().voters());
+        SortedSet<ServerName> members = context.snapshot().metaMembers(declared).orElse(new TreeSet<>(declared));
+        List<ServerState> voting = context.membership().answering().stream()
                 .filter(MetaStatus::mayBeInMetaGroup)
                 .filter(s -> members.contains(s.name())
                         || Technique.ARBITER.worksOn(s.version())
                         || Technique.NEW_SERVERS.worksOn(s.version()))
                 .toList();
-        return e.who().partners().size() + voting.size();
+        return context.membership().partners().size() + voting.size();
     }
 
     public boolean quorate() {

@@ -35,16 +35,16 @@ public record Partition(ClusterSnapshot snapshot) {
      */
     Optional<ServerName> metaLeader() {
         return Optional.ofNullable(snapshot.meta().now().leader())
-                .filter(leader -> present(snapshot.meta().members()) >= snapshot.quorum());
+                .filter(leader -> countRunning(snapshot.meta().members()) >= snapshot.quorum());
     }
 
     /** Returns whether a stream has a leader and a quorum in this partition. */
     boolean acceptsWrites(StreamState stream) {
         return stream.now().leader() != null
-                && present(stream.members()) >= Quorum.of(stream.members().size());
+                && countRunning(stream.members()) >= Quorum.of(stream.members().size());
     }
 
-    boolean rescueActive() {
+    boolean isRescueActive() {
         return servers().stream()
                 .anyMatch(s -> s.now().meta() != null && s.now().meta().rescue());
     }
@@ -53,7 +53,7 @@ public record Partition(ClusterSnapshot snapshot) {
         return snapshot.streams().stream().anyMatch(s -> s.copy(server.name()).isPresent());
     }
 
-    private long present(List<Member> members) {
+    private long countRunning(List<Member> members) {
         List<ServerName> running = snapshot.voters().stream()
                 .filter(s -> !s.greetedOnly() && s.jetstream() != ServerState.JetStream.DISABLED)
                 .map(ServerState::name)

@@ -12,8 +12,8 @@ import java.util.TreeSet;
  * Distinguishes split-brain from a plain network partition, which heals without loss. Partitions have diverged if more
  * than one has a quorum of the same Raft group, or if one has failed over from servers that run in another.
  */
-record PartitionComparison(Standbys standbys, List<Partition> partitions) {
-    Optional<SplitBrain> splitBrain() {
+record PartitionComparison(StandbyClassifier standbys, List<Partition> partitions) {
+    Optional<SplitBrain> detectSplitBrain() {
         if (partitions.size() < 2) {
             return Optional.empty();
         }
@@ -21,24 +21,25 @@ record PartitionComparison(Standbys standbys, List<Partition> partitions) {
         long metaLeaders =
                 partitions.stream().filter(p -> p.metaLeader().isPresent()).count();
         boolean failedOver =
-                partitions.stream().anyMatch(p -> others(p).stream().anyMatch(o -> replaced(p, o)));
+                partitions.stream().anyMatch(p -> disjointFrom(p).stream().anyMatch(o -> hasReplacedServers(p, o)));
         if (streams.isEmpty() && metaLeaders < 2 && !failedOver) {
             return Optional.empty();
         }
-        return Optional.of(new SplitBrain(partitions.stream().map(this::side).toList(), streams));
+        return Optional.of(new SplitBrain(partitions.stream().map(this::toSide).toList(), streams));
     }
 
     /** Returns whether another partition has failed over from this one, but not vice versa. */
-    boolean declaredLost(Partition partition) {
-        return others(partition).stream().anyMatch(o -> failedOver(o, partition) && !failedOver(partition, o));
+    boolean wasDeclaredLost(Partition partition) {
+        return disjointFrom(partition).stream()
+                .anyMatch(o -> hasFailedOver(o, partition) && !hasFailedOver(partition, o));
     }
 
-    private boolean failedOver(Partition survivor, Partition lost) {
-        return replaced(survivor, lost) || forcedQuorum(survivor);
+    private boolean hasFailedOver(Partition survivor, Partition lost) {
+        return hasReplacedServers(survivor, lost) || hasForcedQuorum(survivor);
     }
 
     /** Returns whether the survivor runs a stand-in for a server of the other partition, or has removed that peer. */
-    private boolean replaced(Partition survivor, Partition lost) {
+    private boolean hasReplacedServers(Partition survivor, Partition lost) {
         if (survivor.metaLeader().isEmpty()) {
             return false;
         }
@@ -52,9 +53,9 @@ record PartitionComparison(Standbys standbys, List<Partition> partitions) {
         return partition.servers().stream().anyMatch(s -> s.name().equals(original.name()) && standbys.isStandIn(s));
     }
 
-    private boolean forcedQuorum(Partition partition) {
+    private boolean hasForcedQuorum(Partition partition) {
         return partition.metaLeader().isPresent()
-                && (partition.rescueActive() || partition.servers().stream().anyMatch(standbys::isArbiter));
+                && (partition.isRescueActive() || partition.servers().stream().anyMatch(standbys::isArbiter));
     }
 
     private List<String> streamsWithTwoLeaders() {
@@ -71,15 +72,15 @@ record PartitionComparison(Standbys standbys, List<Partition> partitions) {
         return List.copyOf(twice);
     }
 
-    private SplitBrain.Side side(Partition partition) {
+    private SplitBrain.Side toSide(Partition partition) {
         List<SplitBrain.Server> servers =
-                partition.servers().stream().map(this::server).toList();
-        return new SplitBrain.Side(servers, partition.metaLeader().orElse(null), declaredLost(partition));
+                partition.servers().stream().map(this::toServer).toList();
+        return new SplitBrain.Side(servers, partition.metaLeader().orElse(null), wasDeclaredLost(partition));
     }
 
-    private SplitBrain.Server server(ServerState server) {
+    private SplitBrain.Server toServer(ServerState server) {
         boolean standIn = standbys.isStandIn(server);
-        Optional<ServerModel> declared = standIn ? Optional.empty() : standbys.regular(server.name());
+        Optional<ServerModel> declared = standIn ? Optional.empty() : standbys.findRegular(server.name());
         return new SplitBrain.Server(
                 server.name(),
                 standIn,
@@ -87,7 +88,7 @@ record PartitionComparison(Standbys standbys, List<Partition> partitions) {
                 declared.map(ServerModel::storeDir).orElse(null));
     }
 
-    private List<Partition> others(Partition partition) {
+    private List<Partition> disjointFrom(Partition partition) {
         return partitions.stream().filter(p -> !p.overlaps(partition)).toList();
     }
 }

@@ -26,14 +26,14 @@ public record Problem(
             .thenComparing(Problem::stream)
             .thenComparing(Problem::text);
 
-    public static boolean has(List<Problem> troubles, ProblemKind reason) {
-        return troubles.stream().anyMatch(t -> t.reason() == reason);
+    public static boolean has(List<Problem> problems, ProblemKind kind) {
+        return problems.stream().anyMatch(t -> t.reason() == kind);
     }
 
     /** Returns the servers that are affected by problems of the given kind. */
-    public static List<ServerName> servers(List<Problem> troubles, ProblemKind reason) {
-        return troubles.stream()
-                .filter(t -> t.reason() == reason)
+    public static List<ServerName> servers(List<Problem> problems, ProblemKind kind) {
+        return problems.stream()
+                .filter(t -> t.reason() == kind)
                 .flatMap(t -> t.servers().stream())
                 .distinct()
                 .sorted()
@@ -41,9 +41,9 @@ public record Problem(
     }
 
     /** Counts the streams that have a matching problem. */
-    public static long streams(List<Problem> troubles, Predicate<Problem> which) {
-        return troubles.stream()
-                .filter(t -> !t.reason().ofServers() && which.test(t))
+    public static long streams(List<Problem> problems, Predicate<Problem> filter) {
+        return problems.stream()
+                .filter(t -> !t.reason().ofServers() && filter.test(t))
                 .map(t -> t.account() + " " + t.stream())
                 .distinct()
                 .count();

@@ -9,132 +9,132 @@ import java.util.List;
  */
 public enum ProblemKind {
     @JsonProperty("leader_behind")
-    LEADER_BEHIND(Scope.STREAM, Weight.BAD, "leader lacks messages"),
+    LEADER_BEHIND(Scope.STREAM, Severity.DEGRADING, "leader lacks messages"),
     @JsonProperty("went_back")
-    WENT_BACK(Scope.STREAM, Weight.BAD, "went back"),
+    MESSAGES_LOST(Scope.STREAM, Severity.DEGRADING, "went back"),
     @JsonProperty("no_copy")
-    NO_COPY(Scope.STREAM, Weight.BAD, "no copy alive"),
+    NO_REACHABLE_REPLICA(Scope.STREAM, Severity.DEGRADING, "no copy alive"),
     @JsonProperty("not_served")
-    NOT_SERVED(Scope.STREAM, Weight.BAD, "not served"),
+    NOT_SERVED(Scope.STREAM, Severity.DEGRADING, "not served"),
     @JsonProperty("out_of_reach")
-    OUT_OF_REACH(Scope.STREAM, Weight.BAD, "copy out of reach"),
+    REPLICAS_INACCESSIBLE(Scope.STREAM, Severity.DEGRADING, "copy out of reach"),
     @JsonProperty("no_leader")
-    NO_LEADER(Scope.STREAM, Weight.BAD, "no leader"),
+    NO_LEADER(Scope.STREAM, Severity.DEGRADING, "no leader"),
     @JsonProperty("rest_silent")
-    REST_SILENT(Scope.STREAM, Weight.BAD, "only empty copies answer"),
+    ONLY_EMPTY_REPLICAS_REACHABLE(Scope.STREAM, Severity.DEGRADING, "only empty copies answer"),
     @JsonProperty("not_there")
-    NOT_THERE(Scope.STREAM, Weight.BAD, "declared, missing"),
+    STREAM_MISSING(Scope.STREAM, Severity.DEGRADING, "declared, missing"),
     @JsonProperty("not_listed")
-    NOT_LISTED(Scope.STREAM, Weight.BAD, "not listed"),
+    NOT_LISTED(Scope.STREAM, Severity.DEGRADING, "not listed"),
     @JsonProperty("consumer_away")
-    CONSUMER_AWAY(Scope.STREAM, Weight.BAD, "consumer away"),
+    CONSUMER_UNAVAILABLE(Scope.STREAM, Severity.DEGRADING, "consumer away"),
     @JsonProperty("release_too_old")
-    RELEASE_TOO_OLD(Scope.STREAM, Weight.BAD, "release too old"),
+    VERSION_TOO_OLD(Scope.STREAM, Severity.DEGRADING, "release too old"),
     @JsonProperty("replicas_missing")
-    REPLICAS_MISSING(Scope.STREAM, Weight.BAD, "replicas missing"),
+    REPLICAS_MISSING(Scope.STREAM, Severity.DEGRADING, "replicas missing"),
     @JsonProperty("too_few_servers")
-    TOO_FEW_SERVERS(Scope.STREAM, Weight.BAD, "too few servers"),
+    TOO_FEW_SERVERS(Scope.STREAM, Severity.DEGRADING, "too few servers"),
     @JsonProperty("replica_silent")
-    REPLICA_SILENT(Scope.STREAM, Weight.BAD, "replica silent"),
+    REPLICA_UNREACHABLE(Scope.STREAM, Severity.DEGRADING, "replica silent"),
     @JsonProperty("copies_differ")
-    COPIES_DIFFER(Scope.STREAM, Weight.BAD, "copies differ"),
+    REPLICAS_DIFFER(Scope.STREAM, Severity.DEGRADING, "copies differ"),
     @JsonProperty("former_member")
-    FORMER_MEMBER(Scope.STREAM, Weight.BAD, "former member"),
+    STALE_PEER(Scope.STREAM, Severity.DEGRADING, "former member"),
     @JsonProperty("wrong_placement")
-    WRONG_PLACEMENT(Scope.STREAM, Weight.BAD, "wrong placement"),
+    WRONG_PLACEMENT(Scope.STREAM, Severity.DEGRADING, "wrong placement"),
     @JsonProperty("tag_shared")
-    TAG_SHARED(Scope.STREAM, Weight.BAD, "unique tag shared"),
+    TAG_SHARED(Scope.STREAM, Severity.DEGRADING, "unique tag shared"),
     @JsonProperty("on_fallback")
-    ON_FALLBACK(Scope.STREAM, Weight.BAD, "on a fallback"),
+    ON_FALLBACK(Scope.STREAM, Severity.DEGRADING, "on a fallback"),
     @JsonProperty("on_lent_tags")
-    ON_LENT_TAGS(Scope.STREAM, Weight.BAD, "on lent tags"),
+    ON_TEMPORARY_TAGS(Scope.STREAM, Severity.DEGRADING, "on lent tags"),
     @JsonProperty("config_differs")
-    CONFIG_DIFFERS(Scope.STREAM, Weight.BAD, "not as declared"),
+    CONFIG_DIFFERS(Scope.STREAM, Severity.DEGRADING, "not as declared"),
     @JsonProperty("origin_silent")
-    ORIGIN_SILENT(Scope.STREAM, Weight.BAD, "copies nothing"),
+    ORIGIN_UNREACHABLE(Scope.STREAM, Severity.DEGRADING, "copies nothing"),
     @JsonProperty("copying_stalled")
-    COPYING_STALLED(Scope.STREAM, Weight.BAD, "copying stalled"),
+    COPYING_STALLED(Scope.STREAM, Severity.DEGRADING, "copying stalled"),
     @JsonProperty("origin_behind")
-    ORIGIN_BEHIND(Scope.STREAM, Weight.BAD, "ahead of its origin"),
+    ORIGIN_BEHIND(Scope.STREAM, Severity.DEGRADING, "ahead of its origin"),
     @JsonProperty("origin_ahead")
-    ORIGIN_AHEAD(Scope.STREAM, Weight.BAD, "behind its origin"),
+    ORIGIN_AHEAD(Scope.STREAM, Severity.DEGRADING, "behind its origin"),
     @JsonProperty("no_room")
-    NO_ROOM(Scope.STREAM, Weight.BAD, "no room"),
+    REPLICA_STORAGE_FULL(Scope.STREAM, Severity.DEGRADING, "no room"),
     @JsonProperty("stays_behind")
-    STAYS_BEHIND(Scope.STREAM, Weight.BAD, "stays behind"),
+    REPLICA_STUCK(Scope.STREAM, Severity.DEGRADING, "stays behind"),
     @JsonProperty("limit_near")
-    LIMIT_NEAR(Scope.STREAM, Weight.BAD, "nearly at its limit"),
+    LIMIT_NEAR(Scope.STREAM, Severity.DEGRADING, "nearly at its limit"),
     @JsonProperty("beyond_threshold")
-    BEYOND_THRESHOLD(Scope.STREAM, Weight.HARMLESS, "beyond its own threshold"),
+    BEYOND_THRESHOLD(Scope.STREAM, Severity.HARMLESS, "beyond its own threshold"),
     @JsonProperty("catching_up")
-    CATCHING_UP(Scope.STREAM, Weight.PASSING, "catching up"),
+    CATCHING_UP(Scope.STREAM, Severity.TRANSIENT, "catching up"),
     @JsonProperty("one_site")
-    ONE_SITE(Scope.STREAM, Weight.HARMLESS, "in one site only"),
+    ONE_SITE(Scope.STREAM, Severity.HARMLESS, "in one site only"),
     @JsonProperty("consumer_overtaken")
-    CONSUMER_OVERTAKEN(Scope.STREAM, Weight.HARMLESS, "consumer overtaken"),
+    CONSUMER_OVERTAKEN(Scope.STREAM, Severity.HARMLESS, "consumer overtaken"),
     @JsonProperty("consumer_not_intact")
-    CONSUMER_NOT_INTACT(Scope.STREAM, Weight.HARMLESS, "consumer not intact"),
+    CONSUMER_NOT_INTACT(Scope.STREAM, Severity.HARMLESS, "consumer not intact"),
     @JsonProperty("not_heard")
-    NOT_HEARD(Scope.STREAM, Weight.UNCLEAR, "not fully seen"),
+    PARTIALLY_OBSERVED(Scope.STREAM, Severity.INCONCLUSIVE, "not fully seen"),
     @JsonProperty("leader_away")
-    LEADER_AWAY(Scope.STREAM, Weight.HARMLESS, "leader outside its preferred site"),
+    LEADER_MISPLACED(Scope.STREAM, Severity.HARMLESS, "leader outside its preferred site"),
 
     @JsonProperty("meta_split")
-    META_SPLIT(Scope.CLUSTER, Weight.BAD, "two meta leaders"),
+    META_SPLIT(Scope.CLUSTER, Severity.DEGRADING, "two meta leaders"),
     @JsonProperty("meta_leaderless")
-    META_LEADERLESS(Scope.CLUSTER, Weight.BAD, "no meta leader"),
+    META_LEADERLESS(Scope.CLUSTER, Severity.DEGRADING, "no meta leader"),
     @JsonProperty("server_double")
-    SERVER_DOUBLE(Scope.CLUSTER, Weight.BAD, "two servers with one name"),
+    DUPLICATE_SERVER(Scope.CLUSTER, Severity.DEGRADING, "two servers with one name"),
     @JsonProperty("server_cut_off")
-    SERVER_CUT_OFF(Scope.CLUSTER, Weight.BAD, "cut off"),
+    SERVER_PARTITIONED(Scope.CLUSTER, Severity.DEGRADING, "cut off"),
     @JsonProperty("server_unknown")
-    SERVER_UNKNOWN(Scope.CLUSTER, Weight.BAD, "not in the topology"),
+    SERVER_UNKNOWN(Scope.CLUSTER, Severity.DEGRADING, "not in the topology"),
     @JsonProperty("server_silent")
-    SERVER_SILENT(Scope.CLUSTER, Weight.BAD, "silent"),
+    SERVER_UNREACHABLE(Scope.CLUSTER, Severity.DEGRADING, "silent"),
     @JsonProperty("server_left_out")
-    SERVER_LEFT_OUT(Scope.CLUSTER, Weight.BAD, "not in the meta group"),
+    SERVER_LEFT_OUT(Scope.CLUSTER, Severity.DEGRADING, "not in the meta group"),
     @JsonProperty("member_unknown")
-    MEMBER_UNKNOWN(Scope.CLUSTER, Weight.BAD, "in the meta group but not in the topology"),
+    MEMBER_UNKNOWN(Scope.CLUSTER, Severity.DEGRADING, "in the meta group but not in the topology"),
     @JsonProperty("storage_full")
-    STORAGE_FULL(Scope.CLUSTER, Weight.BAD, "storage full"),
+    STORAGE_FULL(Scope.CLUSTER, Severity.DEGRADING, "storage full"),
     @JsonProperty("storage_low")
-    STORAGE_LOW(Scope.CLUSTER, Weight.BAD, "storage nearly full"),
+    STORAGE_LOW(Scope.CLUSTER, Severity.DEGRADING, "storage nearly full"),
     @JsonProperty("account_low")
-    ACCOUNT_LOW(Scope.CLUSTER, Weight.BAD, "accounts near their limit"),
+    ACCOUNT_LOW(Scope.CLUSTER, Severity.DEGRADING, "accounts near their limit"),
     @JsonProperty("route_missing")
-    ROUTE_MISSING(Scope.CLUSTER, Weight.BAD, "without a route to each other"),
+    ROUTE_MISSING(Scope.CLUSTER, Severity.DEGRADING, "without a route to each other"),
     @JsonProperty("certificate_ends")
-    CERTIFICATE_ENDS(Scope.CLUSTER, Weight.BAD, "a certificate ends within 7 days"),
+    CERTIFICATE_EXPIRY_CRITICAL(Scope.CLUSTER, Severity.DEGRADING, "a certificate ends within 7 days"),
     @JsonProperty("jetstream_off")
-    JETSTREAM_OFF(Scope.CLUSTER, Weight.BAD, "without JetStream"),
+    JETSTREAM_OFF(Scope.CLUSTER, Severity.DEGRADING, "without JetStream"),
     @JsonProperty("reserve_runs")
-    RESERVE_RUNS(Scope.CLUSTER, Weight.HARMLESS, "a reserve runs"),
+    STANDBY_RUNNING(Scope.CLUSTER, Severity.HARMLESS, "a reserve runs"),
     @JsonProperty("meta_behind")
-    META_BEHIND(Scope.CLUSTER, Weight.PASSING, "behind in the meta group"),
+    META_BEHIND(Scope.CLUSTER, Severity.TRANSIENT, "behind in the meta group"),
     @JsonProperty("meta_views_differ")
-    META_VIEWS_DIFFER(Scope.CLUSTER, Weight.HARMLESS, "another meta leader named"),
+    META_VIEWS_DIFFER(Scope.CLUSTER, Severity.HARMLESS, "another meta leader named"),
     @JsonProperty("quorum_lowered")
-    QUORUM_LOWERED(Scope.CLUSTER, Weight.HARMLESS, "quorum lowered"),
+    QUORUM_LOWERED(Scope.CLUSTER, Severity.HARMLESS, "quorum lowered"),
     @JsonProperty("certificate_ends_soon")
-    CERTIFICATE_ENDS_SOON(Scope.CLUSTER, Weight.HARMLESS, "a certificate ends within 30 days"),
+    CERTIFICATE_EXPIRY_WARNING(Scope.CLUSTER, Severity.HARMLESS, "a certificate ends within 30 days"),
     @JsonProperty("link_lost")
-    LINK_LOST(Scope.CLUSTER, Weight.HARMLESS, "not connected with another cluster"),
+    LINK_LOST(Scope.CLUSTER, Severity.HARMLESS, "not connected with another cluster"),
     @JsonProperty("links_slow")
-    LINKS_SLOW(Scope.CLUSTER, Weight.HARMLESS, "slow links"),
+    LINKS_SLOW(Scope.CLUSTER, Severity.HARMLESS, "slow links"),
     @JsonProperty("many_groups")
-    MANY_GROUPS(Scope.CLUSTER, Weight.HARMLESS, "many replicated streams and consumers"),
+    MANY_GROUPS(Scope.CLUSTER, Severity.HARMLESS, "many replicated streams and consumers"),
     @JsonProperty("restarted")
-    RESTARTED(Scope.CLUSTER, Weight.HARMLESS, "restarted"),
+    RESTARTED(Scope.CLUSTER, Severity.HARMLESS, "restarted"),
     @JsonProperty("evacuated")
-    EVACUATED(Scope.CLUSTER, Weight.HARMLESS, "evacuated"),
+    DRAINED(Scope.CLUSTER, Severity.HARMLESS, "evacuated"),
     @JsonProperty("tags_differ")
-    TAGS_DIFFER(Scope.CLUSTER, Weight.HARMLESS, "tags differ"),
+    TAGS_DIFFER(Scope.CLUSTER, Severity.HARMLESS, "tags differ"),
     @JsonProperty("versions_differ")
-    VERSIONS_DIFFER(Scope.CLUSTER, Weight.HARMLESS, "versions differ"),
+    VERSIONS_DIFFER(Scope.CLUSTER, Severity.HARMLESS, "versions differ"),
     @JsonProperty("settings_differ")
-    SETTINGS_DIFFER(Scope.CLUSTER, Weight.HARMLESS, "settings differ"),
+    SETTINGS_DIFFER(Scope.CLUSTER, Severity.HARMLESS, "settings differ"),
     @JsonProperty("meta_leader_away")
-    META_LEADER_AWAY(Scope.CLUSTER, Weight.HARMLESS, "meta leader outside its preferred site");
+    META_LEADER_MISPLACED(Scope.CLUSTER, Severity.HARMLESS, "meta leader outside its preferred site");
 
     private enum Scope {
         /** One stream or its consumers. */
@@ -144,24 +144,24 @@ public enum ProblemKind {
     }
 
     /** What a problem means for the {@link ClusterState}. */
-    private enum Weight {
+    private enum Severity {
         /** The cluster is degraded. */
-        BAD,
+        DEGRADING,
         /** The problem resolves by itself. */
-        PASSING,
+        TRANSIENT,
         /** Too little was observed to tell whether there is a problem. */
-        UNCLEAR,
+        INCONCLUSIVE,
         /** Everything still works, or another part of the status accounts for it. */
         HARMLESS
     }
 
     private final Scope scope;
-    private final Weight weight;
+    private final Severity severity;
     private final String title;
 
-    ProblemKind(Scope scope, Weight weight, String title) {
+    ProblemKind(Scope scope, Severity severity, String title) {
         this.scope = scope;
-        this.weight = weight;
+        this.severity = severity;
         this.title = title;
     }
 
@@ -178,24 +178,24 @@ public enum ProblemKind {
     /**
      * Returns whether the headline lists the problem with its servers. It has its own words for the three exceptions.
      */
-    boolean named() {
+    boolean isListedInHeadline() {
         return scope == Scope.CLUSTER
-                && weight == Weight.BAD
-                && !List.of(META_SPLIT, META_LEADERLESS, SERVER_SILENT).contains(this);
+                && severity == Severity.DEGRADING
+                && !List.of(META_SPLIT, META_LEADERLESS, SERVER_UNREACHABLE).contains(this);
     }
 
     /** Returns whether the problem resolves by itself; a cluster with no other problem is not degraded. */
-    public boolean passing() {
-        return weight == Weight.PASSING;
+    public boolean isTransient() {
+        return severity == Severity.TRANSIENT;
     }
 
     /** Returns whether too little was observed to tell whether there is a problem. */
     public boolean unclear() {
-        return weight == Weight.UNCLEAR;
+        return severity == Severity.INCONCLUSIVE;
     }
 
     /** Returns whether everything works, so that the problem does not make a cluster degraded. */
     public boolean harmless() {
-        return weight == Weight.HARMLESS;
+        return severity == Severity.HARMLESS;
     }
 }

@@ -26,79 +26,82 @@ import java.util.stream.Stream;
  */
 public record ReplacementResolver(ResolvedTopology topology, List<String> notes) {
     /** Resolves the replacements, and adds the derived standby servers that are running. */
-    public static ReplacementResolver of(ResolvedTopology topology, ClusterSnapshot seen) {
-        ClusterModel backbone = RunningStandbys.addTo(topology, seen).backbone();
-        Stream<Member> members = seen.meta().members().isEmpty() // without a leader, only streams list the members
-                ? seen.streams().stream().flatMap(s -> s.members().stream())
-                : seen.meta().members().stream();
-        Set<ServerName> here = Stream.concat(
-                        seen.members().stream().map(ServerState::name),
+    public static ReplacementResolver of(ResolvedTopology topology, ClusterSnapshot snapshot) {
+        ClusterModel backbone = RunningStandbys.addTo(topology, snapshot).backbone();
+        Stream<Member> members = snapshot.meta().members().isEmpty() // without a leader, only streams list the members
+                ? snapshot.streams().stream().flatMap(s -> s.members().stream())
+                : snapshot.meta().members().stream();
+        Set<ServerName> present = Stream.concat(
+                        snapshot.members().stream().map(ServerState::name),
                         members.flatMap(m -> Stream.ofNullable(m.name())))
                 .collect(Collectors.toSet());
         var notes = new ArrayList<String>();
-        ClusterModel now = backbone;
+        ClusterModel resolved = backbone;
         for (Site site : topology.source().sites()) {
-            boolean originals = backbone.in(site.name()).stream().anyMatch(s -> here.contains(s.name()));
-            List<ServerModel> generation = originals ? replaced(now, site, here) : generation(backbone, site, here);
+            boolean hasOriginals = backbone.in(site.name()).stream().anyMatch(s -> present.contains(s.name()));
+            List<ServerModel> generation = hasOriginals
+                    ? findIndividualReplacements(resolved, site, present)
+                    : findRunningGeneration(backbone, site, present);
             if (!generation.isEmpty()) {
-                now = now.replaced(site.name(), generation);
+                resolved = resolved.replaced(site.name(), generation);
                 List<ServerName> names = generation.stream()
                         .map(ServerModel::name)
                         .filter(n -> backbone.server(n).isEmpty())
                         .toList();
-                String what = originals
+                String summary = hasOriginals
                         ? Messages.text("In the site `%s`, declared servers were replaced by %s.", site.name(), names)
                         : Messages.text("The site `%s` runs as %s.", site.name(), names);
-                notes.add(what + " " + advice(names));
+                notes.add(summary + " " + describeTopologyEdit(names));
             }
         }
         return new ReplacementResolver(
-                new ResolvedTopology(topology.source(), now, topology.leafClusters(), topology.doubts()), notes);
+                new ResolvedTopology(topology.source(), resolved, topology.leafClusters(), topology.doubts()), notes);
     }
 
-    private static String advice(List<ServerName> running) {
+    private static String describeTopologyEdit(List<ServerName> running) {
         String keys = running.stream()
-                .map(n -> "`{ name: " + n.text().replaceFirst("[.][^.]*$", "") + ", generation: " + number(n)
+                .map(n -> "`{ name: " + n.text().replaceFirst("[.][^.]*$", "") + ", generation: " + generationNumber(n)
                         + ", ... }`")
                 .collect(Collectors.joining(", "));
-        String whose = running.size() == 1 ? "the server" : "these servers";
-        return "Write this into the topology, and keep the other keys of " + whose + ": " + keys + ".";
+        String subject = running.size() == 1 ? "the server" : "these servers";
+        return "Write this into the topology, and keep the other keys of " + subject + ": " + keys + ".";
     }
 
     /** Returns the servers of a site in which individual servers were replaced; empty if none was. */
-    private static List<ServerModel> replaced(ClusterModel now, Site site, Set<ServerName> here) {
+    private static List<ServerModel> findIndividualReplacements(
+            ClusterModel resolved, Site site, Set<ServerName> present) {
         var servers = new ArrayList<ServerModel>();
-        for (ServerModel server : now.in(site.name())) {
-            ServerModel other = now.replacements(server.name().text()).stream()
-                    .filter(r -> here.contains(r.name()))
+        for (ServerModel server : resolved.in(site.name())) {
+            ServerModel other = resolved.replacements(server.name().text()).stream()
+                    .filter(r -> present.contains(r.name()))
                     .findFirst()
                     .orElse(null);
-            if (other != null && here.contains(server.name())) {
+            if (other != null && present.contains(server.name())) {
                 return List.of(); // both run: the replacement has not taken over yet
             }
             servers.add(other == null ? server : other);
         }
-        return servers.equals(now.in(site.name())) ? List.of() : servers;
+        return servers.equals(resolved.in(site.name())) ? List.of() : servers;
     }
 
     /** Returns the generation of a site's replacements of which the most servers are present; empty if none is. */
-    private static List<ServerModel> generation(ClusterModel backbone, Site site, Set<ServerName> here) {
+    private static List<ServerModel> findRunningGeneration(ClusterModel backbone, Site site, Set<ServerName> present) {
         return IntStream.range(0, site.replacements())
                 .mapToObj(n -> backbone.in(site.name()).stream()
                         .flatMap(s -> backbone.replacements(s.name().text()).stream()
                                 .skip(n)
                                 .limit(1))
                         .toList())
-                .filter(g -> there(g, here) > 0)
-                .reduce((one, other) -> there(other, here) > there(one, here) ? other : one)
+                .filter(g -> countPresent(g, present) > 0)
+                .reduce((one, other) -> countPresent(other, present) > countPresent(one, present) ? other : one)
                 .orElse(List.of());
     }
 
-    private static long there(List<ServerModel> generation, Set<ServerName> here) {
-        return generation.stream().filter(r -> here.contains(r.name())).count();
+    private static long countPresent(List<ServerModel> generation, Set<ServerName> present) {
+        return generation.stream().filter(r -> present.contains(r.name())).count();
     }
 
-    private static String number(ServerName name) {
+    private static String generationNumber(ServerName name) {
         return name.text().substring(name.text().lastIndexOf('.') + 1);
     }
 }

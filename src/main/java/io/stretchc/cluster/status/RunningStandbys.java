@@ -11,15 +11,17 @@ public final class RunningStandbys {
     private RunningStandbys() {}
 
     /** Returns the topology as if it declared the running ones. They are matched by name and tags. */
-    public static ResolvedTopology addTo(ResolvedTopology topology, ClusterSnapshot seen) {
-        return seen.release()
+    public static ResolvedTopology addTo(ResolvedTopology topology, ClusterSnapshot snapshot) {
+        return snapshot.release()
                 .map(version -> topology.withStandbys(new DerivedStandbys(topology, version)
-                        .all().stream().filter(standby -> runs(standby, seen)).toList()))
+                        .all().stream()
+                                .filter(standby -> isRunning(standby, snapshot))
+                                .toList()))
                 .orElse(topology);
     }
 
-    private static boolean runs(ServerModel standby, ClusterSnapshot seen) {
-        return seen.server(standby.name())
+    private static boolean isRunning(ServerModel standby, ClusterSnapshot snapshot) {
+        return snapshot.server(standby.name())
                 .filter(server -> Tag.same(server.tags(), standby.tags()))
                 .isPresent();
     }

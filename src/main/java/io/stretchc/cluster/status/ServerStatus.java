@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param metaMember whether it is a member of the meta group; null if no server reports the members
  * @param copies the number of stream replicas that it holds
  * @param leads the number of streams that it leads
- * @param tagsLacking declared tags that it runs without
- * @param tagsBeyond undeclared tags that it runs with
+ * @param missingTags declared tags that it runs without
+ * @param extraTags undeclared tags that it runs with
  * @param seen its entry in the snapshot; null if it did not respond
  */
 public record ServerStatus(
@@ -39,8 +39,8 @@ public record ServerStatus(
         @JsonProperty("meta_member") @Nullable Boolean metaMember,
         @JsonProperty("copies") int copies,
         @JsonProperty("leads") int leads,
-        @JsonProperty("tags_lacking") List<String> tagsLacking,
-        @JsonProperty("tags_beyond") List<String> tagsBeyond,
+        @JsonProperty("tags_lacking") List<String> missingTags,
+        @JsonProperty("tags_beyond") List<String> extraTags,
         @JsonProperty("seen") @Nullable ServerState seen) {
     /** Returns the start time as RFC 3339; null if the server did not respond. */
     public @Nullable String started() {
@@ -50,16 +50,16 @@ public record ServerStatus(
     public List<ServerState.Trip> trips() {
         return seen == null || seen.now().links() == null
                 ? List.of()
-                : seen.now().links().trips();
+                : seen.now().links().roundTrips();
     }
 
     /** Returns whether the server runs with {@link Tag#NO_STREAMS} although it is declared without. */
     public boolean evacuated() {
-        return tagsBeyond.contains(Tag.NO_STREAMS);
+        return extraTags.contains(Tag.NO_STREAMS);
     }
 
     /** Returns whether its tags differ from the declared ones, other than by being drained. */
     public boolean tagsDiffer() {
-        return !tagsLacking.isEmpty() || tagsBeyond.stream().anyMatch(t -> !t.equals(Tag.NO_STREAMS));
+        return !missingTags.isEmpty() || extraTags.stream().anyMatch(t -> !t.equals(Tag.NO_STREAMS));
     }
 }

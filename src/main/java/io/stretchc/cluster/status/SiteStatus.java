@@ -9,7 +9,7 @@ import io.stretchc.language.topology.SiteName;
  * @param expected the number of regular servers that are declared in the site
  * @param answering how many of them responded
  * @param reserves the number of arbiters, stand-ins and replacements that responded in the site
- * @param cutOff the number of its servers that accept connections but are not reachable through the cluster
+ * @param partitioned the number of its servers that accept connections but are not reachable through the cluster
  * @param preferred whether it is the preferred site of the meta leader
  */
 public record SiteStatus(
@@ -17,11 +17,11 @@ public record SiteStatus(
         @JsonProperty("expected") int expected,
         @JsonProperty("answering") int answering,
         @JsonProperty("reserves") int reserves,
-        @JsonProperty("cut_off") int cutOff,
+        @JsonProperty("cut_off") int partitioned,
         @JsonProperty("preferred") boolean preferred) {
     /** Returns whether no server responds through the cluster, but some accept connections. */
     public boolean apart() {
-        return silent() && cutOff > 0;
+        return silent() && partitioned > 0;
     }
 
     /** Returns whether no server responds. The site is down or partitioned; from outside, both can look alike. */

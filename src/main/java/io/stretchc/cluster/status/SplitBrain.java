@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record SplitBrain(
         @JsonProperty("sides") List<Side> sides,
         @JsonProperty("streams") List<String> streams) {
-    private static final int MOST_STREAMS_NAMED = 3;
+    private static final int MAX_NAMED_STREAMS = 3;
 
     /**
      * The servers of one partition.
@@ -57,7 +57,8 @@ public record SplitBrain(
         String impact = streams.isEmpty()
                 ? "acknowledged messages can be lost"
                 : Messages.text(
-                        "%s [stream accepts|streams accept] writes on both sides (%s)", streams.size(), named());
+                        "%s [stream accepts|streams accept] writes on both sides (%s)",
+                        streams.size(), formatStreams());
         List<Side> lost = lostSides();
         if (lost.isEmpty()) {
             String all = sides.stream().map(Side::names).collect(Collectors.joining(" | "));
@@ -70,7 +71,7 @@ public record SplitBrain(
     /** Returns what the operator must do before the network is repaired. */
     public String advice() {
         List<Side> lost = lostSides();
-        String which = lost.isEmpty()
+        String instruction = lost.isEmpty()
                 ? "Choose the side to keep, then stop every server of the other side"
                 : "First stop "
                         + lost.stream()
@@ -80,7 +81,7 @@ public record SplitBrain(
         return Messages.text("""
                 Do not repair the link yet: when the sides reconnect, one of them deletes messages that it
                 acknowledged. %s. Keep them stopped and copy their stores; `stretchc salvage` reads the messages from
-                such a copy. Only then repair the link.""", which);
+                such a copy. Only then repair the link.""", instruction);
     }
 
     /** Returns the message with which a command refuses to act on this cluster. */
@@ -92,8 +93,8 @@ public record SplitBrain(
         return sides.stream().filter(Side::lost).toList();
     }
 
-    private String named() {
-        String first = Messages.all(streams.stream().limit(MOST_STREAMS_NAMED).toList());
-        return streams.size() > MOST_STREAMS_NAMED ? first + ", ..." : first;
+    private String formatStreams() {
+        String first = Messages.all(streams.stream().limit(MAX_NAMED_STREAMS).toList());
+        return streams.size() > MAX_NAMED_STREAMS ? first + ", ..." : first;
     }
 }

@@ -23,174 +23,192 @@ import org.jspecify.annotations.Nullable;
 /** Builds the {@link ClusterStatus} of a topology's main cluster from the problems that {@link Invariants} finds. */
 public final class StatusReader {
     /** Problems that the headline and the tables already show, and that are not repeated as warnings. */
-    private static final Set<ProblemKind> SHOWN = EnumSet.of(
+    private static final Set<ProblemKind> SHOWN_ELSEWHERE = EnumSet.of(
             ProblemKind.META_LEADERLESS,
-            ProblemKind.SERVER_SILENT,
+            ProblemKind.SERVER_UNREACHABLE,
             ProblemKind.JETSTREAM_OFF,
-            ProblemKind.RESERVE_RUNS,
+            ProblemKind.STANDBY_RUNNING,
             ProblemKind.QUORUM_LOWERED,
-            ProblemKind.EVACUATED);
+            ProblemKind.DRAINED);
 
     private StatusReader() {}
 
     /**
      * Builds the status from a single snapshot.
      *
-     * @param since a baseline snapshot with which to compare the streams; null for none
-     * @param ending the topology and connection options as typed, with which each suggested command ends
-     * @param due the steps that the planner recommends, which come first
+     * @param baseline a baseline snapshot with which to compare the streams; null for none
+     * @param commandSuffix the topology and connection options as typed, with which each suggested command ends
+     * @param recommended the steps that the planner recommends, which come first
      */
     public static ClusterStatus read(
             ResolvedTopology topology,
             ClusterSnapshot snapshot,
-            @Nullable ClusterSnapshot since,
-            String ending,
-            List<NextStep> due) {
-        return read(topology, Survey.of(topology, snapshot), since, ending, due);
+            @Nullable ClusterSnapshot baseline,
+            String commandSuffix,
+            List<NextStep> recommended) {
+        return read(topology, Survey.of(topology, snapshot), baseline, commandSuffix, recommended);
     }
 
     /** Builds the status of a cluster that may be partitioned. In a split-brain, the only next step is to end it. */
     public static ClusterStatus read(
             ResolvedTopology topology,
             Survey survey,
-            @Nullable ClusterSnapshot since,
-            String ending,
-            List<NextStep> due) {
+            @Nullable ClusterSnapshot baseline,
+            String commandSuffix,
+            List<NextStep> recommended) {
         SplitBrain split = survey.splitBrain().orElse(null);
-        var e = new CheckContext(topology, survey.snapshot(), null, since, Configurations.UNKNOWN);
-        List<Problem> troubles = Invariants.troubles(e);
-        MetaStatus meta = MetaStatus.of(e, troubles);
-        List<SiteStatus> sites =
-                topology.source().sites().stream().map(s -> site(e, s)).toList();
-        List<ServerStatus> servers = servers(e);
-        var at = new Situation(e, meta, sites, servers, troubles, doubled(e), split);
-        var headline = new Headline(at);
-        long undeclared = e.now().streams().stream()
-                .filter(s -> e.declared().of(s).isEmpty())
+        var context = new CheckContext(topology, survey.snapshot(), null, baseline, Configurations.UNKNOWN);
+        List<Problem> problems = Invariants.findProblems(context);
+        MetaStatus meta = MetaStatus.of(context, problems);
+        List<SiteStatus> sites = topology.source().sites().stream()
+                .map(s -> siteStatus(context, s))
+                .toList();
+        List<ServerStatus> servers = serverStatuses(context);
+        var inputs = new StatusInputs(context, meta, sites, servers, problems, describeDuplicates(context), split);
+        var headline = new Headline(inputs);
+        long undeclared = context.snapshot().streams().stream()
+                .filter(s -> context.declared().of(s).isEmpty())
                 .count();
         var next = new ArrayList<NextStep>();
         survey.caveat().ifPresent(caveat -> next.add(NextStep.manual(caveat)));
         if (split == null) {
-            next.addAll(due);
-            new ManualActionAdvisor(at, ending, next).add();
+            next.addAll(recommended);
+            new ManualActionAdvisor(inputs, commandSuffix, next).addSteps();
         } else {
             next.add(NextStep.run(
                     NextStep.Kind.CHECK_AGAIN,
                     split.advice() + " To check that they have stopped:",
-                    "stretchc status " + ending));
+                    "stretchc status " + commandSuffix));
         }
         if (next.isEmpty()) {
             next.add(NextStep.run(
-                    NextStep.Kind.VERIFY, "Check the invariants one by one:", "stretchc verify " + ending));
+                    NextStep.Kind.VERIFY, "Check the invariants one by one:", "stretchc verify " + commandSuffix));
         }
         return new ClusterStatus(
-                e.cluster().name(),
+                context.cluster().name(),
                 headline.state(),
                 headline.sentence(),
                 meta,
                 sites,
                 servers,
-                at.streams(),
+                inputs.streamCount(),
                 (int) undeclared,
-                troubles.stream().filter(t -> !t.reason().ofServers()).toList(),
-                troubles.stream().filter(t -> t.reason().ofServers()).toList(),
-                warnings(e, troubles),
+                problems.stream().filter(t -> !t.reason().ofServers()).toList(),
+                problems.stream().filter(t -> t.reason().ofServers()).toList(),
+                collectWarnings(context, problems),
                 next,
                 split);
     }
 
     /** Describes the newest process of each duplicated name. Its host is known if tags show which is the stand-in. */
-    private static List<String> doubled(CheckContext e) {
-        var all = new ArrayList<String>();
-        for (ServerName name : e.census().doubles()) {
-            List<ServerState> processes = e.now().servers().stream()
+    private static List<String> describeDuplicates(CheckContext context) {
+        var descriptions = new ArrayList<String>();
+        for (ServerName name : context.census().doubles()) {
+            List<ServerState> processes = context.snapshot().servers().stream()
                     .filter(s -> s.name().equals(name) && s.now().started() != null)
                     .sorted(Comparator.comparing(s -> String.valueOf(s.now().started())))
                     .toList();
             if (processes.size() > 1) {
-                ServerState last = processes.get(processes.size() - 1);
-                Optional<ServerModel> place = e.who().model(last);
-                boolean known = place.isPresent() && !place.equals(e.who().model(processes.get(0)));
-                String host = known ? " on the host " + Messages.of(place.get().host()) : "";
-                String since = String.valueOf(last.now().started()).replaceFirst("[.][0-9]+", "");
-                all.add(Messages.of(name) + host + ", which has run since " + since);
+                ServerState newest = processes.get(processes.size() - 1);
+                Optional<ServerModel> declaration = context.membership().model(newest);
+                boolean isHostKnown = declaration.isPresent()
+                        && !declaration.equals(context.membership().model(processes.get(0)));
+                String host = isHostKnown
+                        ? " on the host " + Messages.of(declaration.get().host())
+                        : "";
+                String started = String.valueOf(newest.now().started()).replaceFirst("[.][0-9]+", "");
+                descriptions.add(Messages.of(name) + host + ", which has run since " + started);
             }
         }
-        return all;
+        return descriptions;
     }
 
-    private static SiteStatus site(CheckContext e, Site site) {
-        List<ServerName> expected = ServerModel.names(e.cluster().in(site.name()));
-        long answering = e.who().answering().stream()
-                .filter(s -> expected.contains(s.name()) && e.who().has(s, m -> m.role() == Role.SERVER))
+    private static SiteStatus siteStatus(CheckContext context, Site site) {
+        List<ServerName> expected = ServerModel.names(context.cluster().in(site.name()));
+        long reachable = context.membership().answering().stream()
+                .filter(s -> expected.contains(s.name()) && context.membership().has(s, m -> m.role() == Role.SERVER))
                 .count();
-        long reserves = e.who().guests().stream()
-                .filter(s -> e.who().has(s, m -> site.name().equals(m.site())))
+        long standbys = context.membership().runningStandbys().stream()
+                .filter(s -> context.membership().has(s, m -> site.name().equals(m.site())))
                 .count();
-        long cutOff = expected.stream().filter(n -> partitioned(e, n)).count();
+        long partitioned =
+                expected.stream().filter(n -> isPartitioned(context, n)).count();
         return new SiteStatus(
-                site.name(), expected.size(), (int) answering, (int) reserves, (int) cutOff, site.preferredLeader());
+                site.name(),
+                expected.size(),
+                (int) reachable,
+                (int) standbys,
+                (int) partitioned,
+                site.preferredLeader());
     }
 
     /** Returns whether a server runs behind a partition, even while a stand-in responds under its name. */
-    private static boolean partitioned(CheckContext e, ServerName name) {
-        return e.census().cutOff().contains(name)
-                || (e.census().doubles().contains(name)
-                        && e.now().members().stream().anyMatch(s -> s.name().equals(name) && s.greetedOnly()));
+    private static boolean isPartitioned(CheckContext context, ServerName name) {
+        return context.census().cutOff().contains(name)
+                || (context.census().doubles().contains(name)
+                        && context.snapshot().members().stream()
+                                .anyMatch(s -> s.name().equals(name) && s.greetedOnly()));
     }
 
     /** Returns the declared servers, then undeclared ones. A stand-in appears in the row of the server it replaces. */
-    private static List<ServerStatus> servers(CheckContext e) {
-        Stream<ServerStatus> declared = e.cluster().servers().stream()
+    private static List<ServerStatus> serverStatuses(CheckContext context) {
+        Stream<ServerStatus> declared = context.cluster().servers().stream()
                 .sorted(Comparator.comparing(ServerModel::name))
-                .map(m -> server(e, m.name(), m, e.who().server(m.name()).orElse(null)));
-        Stream<ServerStatus> others = e.who().answering().stream()
-                .filter(s -> e.cluster().server(s.name()).isEmpty())
-                .map(s -> server(e, s.name(), null, s));
+                .map(m -> serverStatus(
+                        context,
+                        m.name(),
+                        m,
+                        context.membership().server(m.name()).orElse(null)));
+        Stream<ServerStatus> others = context.membership().answering().stream()
+                .filter(s -> context.cluster().server(s.name()).isEmpty())
+                .map(s -> serverStatus(context, s.name(), null, s));
         return Stream.concat(declared, others).toList();
     }
 
-    private static ServerStatus server(
-            CheckContext e, ServerName name, @Nullable ServerModel declared, @Nullable ServerState seen) {
-        ServerModel model = seen == null ? declared : e.who().model(seen).orElse(null);
-        MetaGroup meta = e.now().meta();
-        List<StreamState> streams = e.now().streams();
+    private static ServerStatus serverStatus(
+            CheckContext context, ServerName name, @Nullable ServerModel declared, @Nullable ServerState observed) {
+        ServerModel model = observed == null
+                ? declared
+                : context.membership().model(observed).orElse(null);
+        MetaGroup meta = context.snapshot().meta();
+        List<StreamState> streams = context.snapshot().streams();
         return new ServerStatus(
                 name,
                 model == null ? null : model.role(),
                 model == null ? null : model.site(),
-                seen != null,
-                partitioned(e, name),
-                e.who().unheard().contains(name),
-                seen == null ? null : seen.version(),
-                seen == null ? null : seen.jetstream(),
+                observed != null,
+                isPartitioned(context, name),
+                context.membership().partiallyObserved().contains(name),
+                observed == null ? null : observed.version(),
+                observed == null ? null : observed.jetstream(),
                 meta.now().claims().contains(name),
                 meta.members().isEmpty() ? null : meta.counts(name),
                 (int) streams.stream().filter(s -> s.copy(name).isPresent()).count(),
                 (int) streams.stream()
                         .filter(s -> name.equals(s.now().leader()))
                         .count(),
-                seen == null ? List.of() : e.who().lacking(seen),
-                seen == null ? List.of() : e.who().beyond(seen),
-                seen);
+                observed == null ? List.of() : context.membership().missingTags(observed),
+                observed == null ? List.of() : context.membership().extraTags(observed),
+                observed);
     }
 
-    private static List<String> warnings(CheckContext e, List<Problem> troubles) {
-        Stream<String> faults = troubles.stream()
-                .filter(t -> t.reason().ofServers() && !SHOWN.contains(t.reason()))
+    private static List<String> collectWarnings(CheckContext context, List<Problem> problems) {
+        Stream<String> clusterProblems = problems.stream()
+                .filter(t -> t.reason().ofServers() && !SHOWN_ELSEWHERE.contains(t.reason()))
                 .map(Problem::text);
-        Stream<String> gaps = e.now().gaps().stream()
-                .filter(g -> !tableTells(e, g))
+        Stream<String> gaps = context.snapshot().gaps().stream()
+                .filter(g -> !isShownInTables(context, g))
                 .map(g -> "Not seen: " + Messages.plain(g.subject()) + ": " + Messages.sentence(g.reason()));
-        return Stream.concat(faults, gaps).toList();
+        return Stream.concat(clusterProblems, gaps).toList();
     }
 
     /** Returns whether a gap is about a server that the tables show as unreachable, or that has been replaced. */
-    private static boolean tableTells(CheckContext e, Gap gap) {
-        Stream<ServerName> former = e.topology().source().sites().stream()
+    private static boolean isShownInTables(CheckContext context, Gap gap) {
+        Stream<ServerName> former = context.topology().source().sites().stream()
                 .flatMap(s -> s.servers().stream())
                 .map(s -> new ServerName(s.name().text()))
-                .filter(n -> e.cluster().server(n).isEmpty());
-        return Stream.concat(e.who().silent().stream(), former).anyMatch(gap::isAboutServer);
+                .filter(n -> context.cluster().server(n).isEmpty());
+        return Stream.concat(context.membership().unreachable().stream(), former)
+                .anyMatch(gap::isAboutServer);
     }
 }

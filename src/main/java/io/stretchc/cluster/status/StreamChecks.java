@@ -1,6 +1,6 @@
 package io.stretchc.cluster.status;
 
-import static io.stretchc.cluster.status.Findings.text;
+import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV105;
 import static io.stretchc.cluster.status.Invariant.IV201;
 import static io.stretchc.cluster.status.Invariant.IV202;
@@ -10,22 +10,22 @@ import static io.stretchc.cluster.status.Invariant.IV209;
 import static io.stretchc.cluster.status.Invariant.IV212;
 import static io.stretchc.cluster.status.Invariant.IV405;
 import static io.stretchc.cluster.status.ProblemKind.CATCHING_UP;
-import static io.stretchc.cluster.status.ProblemKind.FORMER_MEMBER;
 import static io.stretchc.cluster.status.ProblemKind.LIMIT_NEAR;
-import static io.stretchc.cluster.status.ProblemKind.NOT_HEARD;
 import static io.stretchc.cluster.status.ProblemKind.NOT_LISTED;
 import static io.stretchc.cluster.status.ProblemKind.NOT_SERVED;
-import static io.stretchc.cluster.status.ProblemKind.NOT_THERE;
-import static io.stretchc.cluster.status.ProblemKind.NO_COPY;
 import static io.stretchc.cluster.status.ProblemKind.NO_LEADER;
-import static io.stretchc.cluster.status.ProblemKind.NO_ROOM;
-import static io.stretchc.cluster.status.ProblemKind.OUT_OF_REACH;
-import static io.stretchc.cluster.status.ProblemKind.RELEASE_TOO_OLD;
+import static io.stretchc.cluster.status.ProblemKind.NO_REACHABLE_REPLICA;
+import static io.stretchc.cluster.status.ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE;
+import static io.stretchc.cluster.status.ProblemKind.PARTIALLY_OBSERVED;
+import static io.stretchc.cluster.status.ProblemKind.REPLICAS_INACCESSIBLE;
 import static io.stretchc.cluster.status.ProblemKind.REPLICAS_MISSING;
-import static io.stretchc.cluster.status.ProblemKind.REPLICA_SILENT;
-import static io.stretchc.cluster.status.ProblemKind.REST_SILENT;
-import static io.stretchc.cluster.status.ProblemKind.STAYS_BEHIND;
+import static io.stretchc.cluster.status.ProblemKind.REPLICA_STORAGE_FULL;
+import static io.stretchc.cluster.status.ProblemKind.REPLICA_STUCK;
+import static io.stretchc.cluster.status.ProblemKind.REPLICA_UNREACHABLE;
+import static io.stretchc.cluster.status.ProblemKind.STALE_PEER;
+import static io.stretchc.cluster.status.ProblemKind.STREAM_MISSING;
 import static io.stretchc.cluster.status.ProblemKind.TOO_FEW_SERVERS;
+import static io.stretchc.cluster.status.ProblemKind.VERSION_TOO_OLD;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
@@ -48,80 +48,108 @@ import java.util.stream.Collectors;
 /** Checks that streams exist, have a leader and all their replicas, and are within their limits. */
 final class StreamChecks {
     /** The fraction of a limit from which it counts as nearly reached. */
-    private static final double NEARLY = 0.9;
+    private static final double NEAR_LIMIT_FRACTION = 0.9;
 
     /** A {@code max_consumers} below this is usually meant to be reached, and is not checked. */
-    private static final int MANY = 10;
+    private static final int MIN_CHECKED_CONSUMER_LIMIT = 10;
 
     private StreamChecks() {}
 
     /** Checks that every declared stream is in the snapshot. */
-    static void declared(CheckContext e, Findings f) {
-        int silent = e.who().silent().size();
-        for (StreamSpec spec : e.declared().all()) {
+    static void checkDeclaredStreamsExist(CheckContext context, FindingCollector findings) {
+        int unreachable = context.membership().unreachable().size();
+        for (StreamSpec spec : context.declared().all()) {
             String account = spec.account().text();
             String name = spec.name().text();
-            if (e.now().stream(account, name).isPresent()) {
+            if (context.snapshot().stream(account, name).isPresent()) {
                 continue;
             }
-            if (e.partial()) {
-                f.stream(IV201, NOT_HEARD, account, name, e.who().unheard(), e.notTold() + "it may exist.");
-            } else if (silent > 0) {
-                f.stream(IV201, NO_COPY, account, name, List.of(), text("""
+            if (context.isPartiallyObserved()) {
+                findings.addStreamProblem(
+                        IV201,
+                        PARTIALLY_OBSERVED,
+                        account,
+                        name,
+                        context.membership().partiallyObserved(),
+                        context.uncertaintyPrefix() + "it may exist.");
+            } else if (unreachable > 0) {
+                findings.addStreamProblem(
+                        IV201, NO_REACHABLE_REPLICA, account, name, List.of(), text("""
                         The stream is declared, but no server that answers has a copy; %s [server does|servers do] not
-                        answer.""", silent));
+                        answer.""", unreachable));
             } else {
-                f.stream(IV201, NOT_THERE, account, name, List.of(), "The stream is declared, but does not exist.");
+                findings.addStreamProblem(
+                        IV201, STREAM_MISSING, account, name, List.of(), "The stream is declared, but does not exist.");
             }
         }
     }
 
     /** Returns whether enough of a stream was observed for the other checks to run. */
-    static boolean isObserved(CheckContext e, StreamState stream) {
-        return !mayHaveUnobservedLeader(e, stream) && stream.members().stream().anyMatch(e.who()::alive);
+    static boolean isObserved(CheckContext context, StreamState stream) {
+        return !mayHaveUnobservedLeader(context, stream)
+                && stream.members().stream().anyMatch(context.membership()::isAlive);
     }
 
-    private static boolean mayHaveUnobservedLeader(CheckContext e, StreamState stream) {
+    private static boolean mayHaveUnobservedLeader(CheckContext context, StreamState stream) {
         return stream.now().leader() == null
-                && !e.who().unheard(stream.members()).isEmpty();
+                && !context.membership().partiallyObserved(stream.members()).isEmpty();
     }
 
     /** Reports the most likely reason why a stream was not observed. */
-    static void reportUnobserved(CheckContext e, StreamState stream, Findings f) {
+    static void reportUnobserved(CheckContext context, StreamState stream, FindingCollector findings) {
         List<Member> members = stream.members();
-        String refused = stream.now().refused();
-        List<ServerName> off = possibleHolders(e.now().switchedOff(), members);
-        List<ServerName> partitioned = possibleHolders(e.census().cutOff(), members);
+        String offlineReason = stream.now().refused();
+        List<ServerName> jetStreamOff = possibleHolders(context.snapshot().switchedOff(), members);
+        List<ServerName> partitioned = possibleHolders(context.census().cutOff(), members);
         boolean mayBelongToConnectedCluster = members.isEmpty()
-                && e.cluster().gateway() != null
-                && e.declared().of(stream).isEmpty()
-                && e.now().meta().members().stream().anyMatch(m -> !e.who().known(m.peer()));
-        if (mayHaveUnobservedLeader(e, stream)) {
-            List<ServerName> unobserved = e.who().unheard(members);
-            f.stream(IV201, NOT_HEARD, stream.account(), stream.name(), unobserved, text("""
+                && context.cluster().gateway() != null
+                && context.declared().of(stream).isEmpty()
+                && context.snapshot().meta().members().stream()
+                        .anyMatch(m -> !context.membership().isKnownPeer(m.peer()));
+        if (mayHaveUnobservedLeader(context, stream)) {
+            List<ServerName> unobserved = context.membership().partiallyObserved(members);
+            findings.addStreamProblem(
+                    IV201, PARTIALLY_OBSERVED, stream.account(), stream.name(), unobserved, text("""
                     %s can have a copy and lead the stream, but [has not told its|have not told their]
                     streams.""", unobserved));
-        } else if (refused == null && mayBelongToConnectedCluster) {
-            f.stream(IV201, NOT_HEARD, stream, members, """
+        } else if (offlineReason == null && mayBelongToConnectedCluster) {
+            findings.addStreamProblem(IV201, PARTIALLY_OBSERVED, stream, members, """
                     The topology does not declare the stream, and no server of this cluster has a copy: it may belong to
                     a connected cluster that does not answer.""");
-        } else if (refused != null) {
-            f.stream(IV212, NOT_SERVED, stream, List.of(), """
+        } else if (offlineReason != null) {
+            findings.addStreamProblem(
+                    IV212,
+                    NOT_SERVED,
+                    stream,
+                    List.of(),
+                    """
                     Servers have the stream but do not serve it: `%s`. Its copies are in their
-                    stores.%s""", refused, older(e.who()));
-        } else if (!off.isEmpty()) {
-            String where = off.size() == 1 && e.who().silent().isEmpty() ? "its copy is" : "a copy can be";
-            f.stream(IV201, OUT_OF_REACH, stream.account(), stream.name(), off, text("""
-                    No other server has a copy: %s on %s, [whose|each of whose] JetStream is off.""", where, off));
+                    stores.%s""",
+                    offlineReason,
+                    describeOldestServers(context.membership()));
+        } else if (!jetStreamOff.isEmpty()) {
+            String where = jetStreamOff.size() == 1
+                            && context.membership().unreachable().isEmpty()
+                    ? "its copy is"
+                    : "a copy can be";
+            findings.addStreamProblem(
+                    IV201,
+                    REPLICAS_INACCESSIBLE,
+                    stream.account(),
+                    stream.name(),
+                    jetStreamOff,
+                    text("""
+                    No other server has a copy: %s on %s, [whose|each of whose] JetStream is off.""", where, jetStreamOff));
         } else if (!partitioned.isEmpty()) {
-            f.stream(IV201, OUT_OF_REACH, stream.account(), stream.name(), partitioned, text("""
+            findings.addStreamProblem(
+                    IV201, REPLICAS_INACCESSIBLE, stream.account(), stream.name(), partitioned, text("""
                     %s [runs, but is|run, but are] cut off from this side: [it|they] can have a copy, and serve clients
                     there.""", partitioned));
         } else if (members.isEmpty()) {
-            f.stream(IV201, NO_COPY, stream, members, """
+            findings.addStreamProblem(IV201, NO_REACHABLE_REPLICA, stream, members, """
                     The meta group knows the stream, but no server that answers has a copy.""");
         } else {
-            f.stream(IV204, NO_COPY, stream, members, """
+            findings.addStreamProblem(IV204, NO_REACHABLE_REPLICA, stream, members, """
                     The meta group knows the stream, but none of its members answers: %s.""", members);
         }
     }
@@ -136,16 +164,18 @@ final class StreamChecks {
     /**
      * Returns a sentence about the servers on the oldest version, which were probably downgraded; empty if all agree.
      */
-    private static String older(MembershipView who) {
-        TreeMap<ServerVersion, List<ServerName>> all = who.answering().stream()
+    private static String describeOldestServers(MembershipView membership) {
+        TreeMap<ServerVersion, List<ServerName>> serversByVersion = membership.answering().stream()
                 .collect(groupingBy(ServerState::version, TreeMap::new, mapping(ServerState::name, toList())));
-        return all.size() < 2 ? "" : " " + text("""
-                %s [runs|run] nats-server %s, older than the others.""", all.firstEntry().getValue(), all.firstKey());
+        return serversByVersion.size() < 2
+                ? ""
+                : " " + text("""
+                %s [runs|run] nats-server %s, older than the others.""", serversByVersion.firstEntry().getValue(), serversByVersion.firstKey());
     }
 
-    static void checkListed(CheckContext e, StreamState stream, Findings f) {
+    static void checkListed(CheckContext context, StreamState stream, FindingCollector findings) {
         if (Boolean.FALSE.equals(stream.now().listed())) {
-            f.stream(
+            findings.addStreamProblem(
                     IV201,
                     NOT_LISTED,
                     stream,
@@ -155,36 +185,38 @@ final class StreamChecks {
     }
 
     /** Checks for a leader. Without one, a stream accepts and delivers nothing, and replica states are unknown. */
-    static void led(CheckContext e, StreamState stream, Findings f) {
+    static void checkLeader(CheckContext context, StreamState stream, FindingCollector findings) {
         if (stream.now().leader() != null) {
             return;
         }
-        List<Member> alive = stream.members().stream().filter(e.who()::alive).toList();
+        List<Member> alive =
+                stream.members().stream().filter(context.membership()::isAlive).toList();
         int members = stream.members().size();
-        String why = explainMissingLeader(e, stream);
-        String answer = alive.size() == 1 ? "answers" : "answer";
-        String copies = stream.now().copies().stream()
+        String cause = explainMissingLeader(context, stream);
+        String verb = alive.size() == 1 ? "answers" : "answer";
+        String replicas = stream.now().copies().stream()
                 .map(c -> Messages.of(c.server()) + " with " + Messages.count(c.messages(), "message"))
                 .reduce((one, other) -> one + ", " + other)
                 .orElse("no copies");
-        f.stream(IV204, NO_LEADER, stream, alive, """
-                %s of %s replicas %s (%s), %s""", alive.size(), members, answer, copies, why);
-        f.unknown(IV209, CheckContext.subject(stream), "The stream has no leader that could tell.");
-        List<Member> silent = stream.members().stream().filter(e.who()::silent).toList();
-        if (!silent.isEmpty()) {
-            f.follows(IV203, stream, "%s [does|do] not answer.", silent);
+        findings.addStreamProblem(IV204, NO_LEADER, stream, alive, """
+                %s of %s replicas %s (%s), %s""", alive.size(), members, verb, replicas, cause);
+        findings.addUnknown(IV209, CheckContext.subject(stream), "The stream has no leader that could tell.");
+        List<Member> unreachable =
+                stream.members().stream().filter(context.membership()::silent).toList();
+        if (!unreachable.isEmpty()) {
+            findings.addConsequence(IV203, stream, "%s [does|do] not answer.", unreachable);
         }
     }
 
-    private static String explainMissingLeader(CheckContext e, StreamState stream) {
-        if (!e.who().quorate(stream)) {
-            List<ServerName> partitioned = possibleHolders(e.census().cutOff(), stream.members());
+    private static String explainMissingLeader(CheckContext context, StreamState stream) {
+        if (!context.membership().hasQuorum(stream)) {
+            List<ServerName> partitioned = possibleHolders(context.census().cutOff(), stream.members());
             String needed = Quorum.of(stream.members().size()) + " are needed.";
             return partitioned.isEmpty()
                     ? needed
                     : needed + " " + text("%s [is|are] cut off, and can serve it there.", partitioned);
         }
-        List<Member> full = withFullStorage(e, stream, stream.members());
+        List<Member> full = withFullStorage(context, stream, stream.members());
         if (full.isEmpty()) {
             return "which is enough; an election takes up to 20 s.";
         }
@@ -193,109 +225,126 @@ final class StreamChecks {
                 full);
     }
 
-    private static List<Member> withFullStorage(CheckContext e, StreamState stream, List<Member> members) {
-        return e.who()
-                .on(members, server -> server.now().usage().full(stream.config().storage()));
+    private static List<Member> withFullStorage(CheckContext context, StreamState stream, List<Member> members) {
+        return context.membership()
+                .filterByServer(
+                        members,
+                        server -> server.now().usage().full(stream.config().storage()));
     }
 
     /** Checks the number of members. Too many mean a move in progress; too few, that no server was found for the rest. */
-    static void whole(CheckContext e, StreamState stream, Findings f) {
+    static void checkReplicaCount(CheckContext context, StreamState stream, FindingCollector findings) {
         List<Member> members = stream.members();
         int wanted = stream.config().replicas();
-        int has = members.size();
-        if (has < wanted) {
+        int actual = members.size();
+        if (actual < wanted) {
             ProblemKind kind = REPLICAS_MISSING;
             String cause = "";
-            if (e.who().able(stream) < wanted - has) {
+            if (context.membership().countSpareServers(stream) < wanted - actual) {
                 kind = TOO_FEW_SERVERS;
                 cause = " Too few other servers with its tags answer.";
             } else if (stream.now().changing() != null) {
                 cause = " Its leader says: " + Messages.of(stream.now().changing()) + ".";
             }
-            f.stream(
+            findings.addStreamProblem(
                     IV202,
                     kind,
                     stream,
                     members,
                     "The stream has %s of %s replicas: %s.%s",
-                    has,
+                    actual,
                     wanted,
                     members,
                     cause);
-        } else if (has > wanted) {
-            f.stream(IV202, stream.now().leader() == null ? NO_LEADER : CATCHING_UP, stream, members, """
-                    The stream is being moved: it has %s members for %s [replica|replicas].""", has, wanted);
+        } else if (actual > wanted) {
+            findings.addStreamProblem(
+                    IV202,
+                    stream.now().leader() == null ? NO_LEADER : CATCHING_UP,
+                    stream,
+                    members,
+                    """
+                    The stream is being moved: it has %s members for %s [replica|replicas].""",
+                    actual,
+                    wanted);
         }
     }
 
-    static void checkFormerMembers(CheckContext e, StreamState stream, Findings f) {
-        List<Member> former = stream.members().stream().filter(e.who()::gone).toList();
-        if (!former.isEmpty()) {
-            f.stream(IV105, FORMER_MEMBER, stream, former, """
-                    The stream counts former members: %s.""", former);
+    static void checkFormerMembers(CheckContext context, StreamState stream, FindingCollector findings) {
+        List<Member> stale =
+                stream.members().stream().filter(context.membership()::isStale).toList();
+        if (!stale.isEmpty()) {
+            findings.addStreamProblem(IV105, STALE_PEER, stream, stale, """
+                    The stream counts former members: %s.""", stale);
         }
     }
 
-    static void checkUnreachableReplicas(CheckContext e, StreamState stream, Findings f) {
+    static void checkUnreachableReplicas(CheckContext context, StreamState stream, FindingCollector findings) {
         if (stream.now().leader() == null) {
             return;
         }
-        int has = stream.members().size();
-        List<Member> silent = stream.members().stream()
-                .filter(m -> e.who().silent(m) && !e.who().gone(m))
+        int total = stream.members().size();
+        List<Member> unreachable = stream.members().stream()
+                .filter(m ->
+                        context.membership().silent(m) && !context.membership().isStale(m))
                 .toList();
-        if (!silent.isEmpty()) {
-            int left = has - silent.size();
-            boolean off = silent.stream().allMatch(m -> e.who().server(m).isPresent());
-            String which = off
-                    ? text("%s [has its|have their] JetStream off", silent)
-                    : text("%s [does|do] not answer", silent);
-            String rest = left < Quorum.of(has)
-                    ? "too few to accept anything: " + Quorum.of(has) + " are needed."
-                    : (left - Quorum.of(has)) + " more may fail.";
-            f.stream(IV203, REPLICA_SILENT, stream, silent, """
-                    %s; %s of %s replicas are left, %s""", which, left, has, rest);
+        if (!unreachable.isEmpty()) {
+            int remaining = total - unreachable.size();
+            boolean isJetStreamOff = unreachable.stream()
+                    .allMatch(m -> context.membership().server(m).isPresent());
+            String cause = isJetStreamOff
+                    ? text("%s [has its|have their] JetStream off", unreachable)
+                    : text("%s [does|do] not answer", unreachable);
+            String tolerance = remaining < Quorum.of(total)
+                    ? "too few to accept anything: " + Quorum.of(total) + " are needed."
+                    : (remaining - Quorum.of(total)) + " more may fail.";
+            findings.addStreamProblem(
+                    IV203, REPLICA_UNREACHABLE, stream, unreachable, """
+                    %s; %s of %s replicas are left, %s""", cause, remaining, total, tolerance);
             // Members that restarted empty never heard from the unreachable ones; those of a new stream have.
             if (stream.now().copies().stream().allMatch(c -> c.lastSequence() == 0)
-                    && silent.stream().allMatch(m -> m.now().active().isZero())) {
-                f.stream(IV203, REST_SILENT, stream, silent, """
+                    && unreachable.stream().allMatch(m -> m.now().active().isZero())) {
+                findings.addStreamProblem(IV203, ONLY_EMPTY_REPLICAS_REACHABLE, stream, unreachable, """
                         The copies that answer never held a message. If the stream had any, only %s can have them:
-                        servers that come back empty elect a leader and begin anew.""", silent);
+                        servers that come back empty elect a leader and begin anew.""", unreachable);
             }
         }
     }
 
-    static void checkLaggingReplicas(CheckContext e, StreamState stream, Findings f) {
+    static void checkLaggingReplicas(CheckContext context, StreamState stream, FindingCollector findings) {
         // A leader that is behind a follower is reported elsewhere, and its view of the followers is meaningless.
         if (stream.now().leader() == null || stream.ahead().isPresent()) {
             return;
         }
-        List<Member> behind = stream.members().stream().filter(e.who()::lags).toList();
-        List<Member> full = withFullStorage(e, stream, behind);
-        List<Member> stuck = behind.stream()
-                .filter(m -> e.before(stream).filter(b -> still(b, stream, m)).isPresent())
+        List<Member> lagging = stream.members().stream()
+                .filter(context.membership()::isLagging)
+                .toList();
+        List<Member> full = withFullStorage(context, stream, lagging);
+        List<Member> stuck = lagging.stream()
+                .filter(m -> context.findInBaseline(stream)
+                        .filter(b -> isStuck(b, stream, m))
+                        .isPresent())
                 .toList();
         if (!full.isEmpty()) {
-            f.stream(IV203, NO_ROOM, stream, full, """
-                    %s The storage of JetStream is at its limit there, so nothing more is stored.""", behind(full));
+            findings.addStreamProblem(IV203, REPLICA_STORAGE_FULL, stream, full, """
+                    %s The storage of JetStream is at its limit there, so nothing more is stored.""", describeLag(full));
         } else if (!stuck.isEmpty()) {
-            f.stream(IV203, STAYS_BEHIND, stream, stuck, """
+            findings.addStreamProblem(IV203, REPLICA_STUCK, stream, stuck, """
                     %s It was behind in the earlier snapshot, too, and has received nothing since. Look at the log and
-                    the disk of the server, and restart it with its store.""", behind(stuck));
-        } else if (!behind.isEmpty()) {
-            f.stream(IV203, CATCHING_UP, stream, behind, "%s", behind(behind));
+                    the disk of the server, and restart it with its store.""", describeLag(stuck));
+        } else if (!lagging.isEmpty()) {
+            findings.addStreamProblem(IV203, CATCHING_UP, stream, lagging, "%s", describeLag(lagging));
         }
     }
 
     /** Returns whether a member was behind in the baseline snapshot, and has received nothing since. */
-    private static boolean still(StreamState before, StreamState now, Member member) {
+    private static boolean isStuck(StreamState before, StreamState now, Member member) {
         return before.members().stream().anyMatch(m -> m.peer().equals(member.peer()) && !m.keepsUp())
                 && before.copy(member.name())
                         .map(StreamState.Copy::lastSequence)
                         .equals(now.copy(member.name()).map(StreamState.Copy::lastSequence));
     }
 
-    private static String behind(List<Member> members) {
+    private static String describeLag(List<Member> members) {
         return members.stream()
                 .map(m -> Messages.of(m.label())
                         + (m.now().lag() > 0 ? " is " + m.now().lag() + " behind" : " is not current"))
@@ -303,26 +352,32 @@ final class StreamChecks {
     }
 
     /** Checks the limits at which a stream rejects consumers or, with {@code discard: new}, messages. */
-    static void limits(CheckContext e, StreamState stream, Findings f) {
+    static void checkLimits(CheckContext context, StreamState stream, FindingCollector findings) {
         ParsedStreamConfig config = stream.config().parsed();
-        if (config.maxConsumers() >= MANY) {
+        if (config.maxConsumers() >= MIN_CHECKED_CONSUMER_LIMIT) {
             String refusesConsumers =
                     ", and refuses further consumers. Raise the limit, or delete consumers that nobody uses.";
-            checkLimit(stream, "max_consumers", stream.consumers().size(), config.maxConsumers(), refusesConsumers, f);
+            checkLimit(
+                    stream,
+                    "max_consumers",
+                    stream.consumers().size(),
+                    config.maxConsumers(),
+                    refusesConsumers,
+                    findings);
         }
         StreamState.Copy replica = stream.copy(stream.now().leader()).orElse(null);
         if (replica != null && config.discardsNew()) {
             String refusesMessages =
                     ", and refuses messages at this limit (`discard: new`). Raise the limit, or remove messages.";
-            checkLimit(stream, "max_msgs", replica.messages(), config.maxMessages(), refusesMessages, f);
-            checkLimit(stream, "max_bytes", replica.bytes(), config.maxBytes(), refusesMessages, f);
+            checkLimit(stream, "max_msgs", replica.messages(), config.maxMessages(), refusesMessages, findings);
+            checkLimit(stream, "max_bytes", replica.bytes(), config.maxBytes(), refusesMessages, findings);
         }
     }
 
     private static void checkLimit(
-            StreamState stream, String setting, long used, long limit, String impact, Findings f) {
-        if (limit > 0 && used >= limit * NEARLY) {
-            f.stream(
+            StreamState stream, String setting, long used, long limit, String impact, FindingCollector findings) {
+        if (limit > 0 && used >= limit * NEAR_LIMIT_FRACTION) {
+            findings.addStreamProblem(
                     IV405,
                     LIMIT_NEAR,
                     stream,
@@ -339,24 +394,30 @@ final class StreamChecks {
      * Checks that each member's version supports the stream and its consumers. If not, it keeps but does not serve
      * them.
      */
-    static void checkApiLevels(CheckContext e, StreamState stream, Findings f) {
-        checkApiLevel(e, stream, "The stream", stream.config().json(), stream.members(), f);
+    static void checkApiLevels(CheckContext context, StreamState stream, FindingCollector findings) {
+        checkApiLevel(context, stream, "The stream", stream.config().json(), stream.members(), findings);
         for (ConsumerState c : stream.consumers()) {
-            checkApiLevel(e, stream, "The consumer " + Messages.of(c.name()), c.json(), c.members(), f);
+            checkApiLevel(context, stream, "The consumer " + Messages.of(c.name()), c.json(), c.members(), findings);
         }
     }
 
     private static void checkApiLevel(
-            CheckContext e, StreamState stream, String what, String json, List<Member> members, Findings f) {
+            CheckContext context,
+            StreamState stream,
+            String subject,
+            String json,
+            List<Member> members,
+            FindingCollector findings) {
         int level = ApiLevel.neededBy(json);
-        List<Member> old = e.who().on(members, s -> !ApiLevel.has(s.version(), level));
-        if (!old.isEmpty()) {
-            String since = ApiLevel.since(level)
+        List<Member> outdated = context.membership().filterByServer(members, s -> !ApiLevel.has(s.version(), level));
+        if (!outdated.isEmpty()) {
+            String requiredVersion = ApiLevel.since(level)
                     .map(v -> "nats-server " + v + " or later")
                     .orElse("a later nats-server");
-            f.stream(IV212, RELEASE_TOO_OLD, stream, old, """
+            findings.addStreamProblem(
+                    IV212, VERSION_TOO_OLD, stream, outdated, """
                     %s needs %s (API level %s), which %s [does|do] not run: the copy there is kept, but not
-                    served.""", what, since, level, old);
+                    served.""", subject, requiredVersion, level, outdated);
         }
     }
 }

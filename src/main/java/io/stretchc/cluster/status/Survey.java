@@ -29,7 +29,7 @@ public record Survey(ResolvedTopology topology, List<Partition> partitions, List
     }
 
     public Optional<SplitBrain> splitBrain() {
-        return comparison().splitBrain();
+        return comparison().detectSplitBrain();
     }
 
     /**
@@ -42,7 +42,7 @@ public record Survey(ResolvedTopology topology, List<Partition> partitions, List
         }
         PartitionComparison comparison = comparison();
         ClusterSnapshot main = partitions.stream()
-                .filter(p -> !comparison.declaredLost(p))
+                .filter(p -> !comparison.wasDeclaredLost(p))
                 .findFirst()
                 .orElse(partitions.get(0))
                 .snapshot();
@@ -50,7 +50,7 @@ public record Survey(ResolvedTopology topology, List<Partition> partitions, List
         main.servers().forEach(s -> byId.put(s.now().id(), s));
         partitions.stream()
                 .flatMap(p -> p.servers().stream())
-                .forEach(s -> byId.putIfAbsent(s.now().id(), partitioned(s)));
+                .forEach(s -> byId.putIfAbsent(s.now().id(), asGreetingOnly(s)));
         return main.with(List.copyOf(byId.values()), main.meta(), main.streams());
     }
 
@@ -67,10 +67,10 @@ public record Survey(ResolvedTopology topology, List<Partition> partitions, List
     }
 
     private PartitionComparison comparison() {
-        return new PartitionComparison(new Standbys(topology.backbone()), partitions);
+        return new PartitionComparison(new StandbyClassifier(topology.backbone()), partitions);
     }
 
-    private static ServerState partitioned(ServerState server) {
+    private static ServerState asGreetingOnly(ServerState server) {
         var now = new ServerState.Now(server.now().id(), null, null, null, 0, 0);
         return server.with(ServerState.JetStream.UNKNOWN, now);
     }

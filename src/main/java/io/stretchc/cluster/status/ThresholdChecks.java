@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
  *
  * @param metadata that of the stream, or of one of its consumers
  */
-record ThresholdChecks(Findings findings, StreamState stream, Map<String, String> metadata) {
+record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String, String> metadata) {
     private static final String PREFIX = "io.nats.monitor.";
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
-    static void checkThresholds(CheckContext context, StreamState stream, Findings findings) {
+    static void checkThresholds(CheckContext context, StreamState stream, FindingCollector findings) {
         stream.copy(stream.now().leader())
                 .ifPresent(replica -> new ThresholdChecks(
                                 findings, stream, stream.config().parsed().metadata())
@@ -67,7 +67,7 @@ record ThresholdChecks(Findings findings, StreamState stream, Map<String, String
     private void check(String key, long value, String unit, LongPredicate violates) {
         long threshold = leadingNumber(metadata.getOrDefault(PREFIX + key, ""));
         if (threshold > 0 && violates.test(threshold)) {
-            findings.stream(
+            findings.addStreamProblem(
                     IV407,
                     BEYOND_THRESHOLD,
                     stream,

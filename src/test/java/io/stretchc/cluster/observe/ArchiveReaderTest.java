@@ -31,7 +31,7 @@ final class ArchiveReaderTest {
     private Path directory = Path.of("");
 
     @Test
-    void anArchiveGivesTheSnapshotOfItsMoment() throws Exception {
+    void gatheredArchiveIsReadAsASnapshot() throws Exception {
         ClusterSnapshot snapshot = ArchiveReader.read(GATHERED, Expected.NOTHING);
 
         assertThat(snapshot.cluster()).isEqualTo("STRETCH");
@@ -53,7 +53,7 @@ final class ArchiveReaderTest {
     }
 
     @Test
-    void everyOtherFileIsOneSentence() throws IOException {
+    void invalidArchiveIsRejectedWithOneSentence() throws IOException {
         byte[] bytes = Files.readAllBytes(GATHERED);
         Path cut = Files.write(directory.resolve("cut.zip"), Arrays.copyOf(bytes, bytes.length / 2));
         Path text = Files.writeString(directory.resolve("text.zip"), "no zip");
@@ -75,7 +75,7 @@ final class ArchiveReaderTest {
     }
 
     @Test
-    void damageInsideIsAGap() throws Exception {
+    void damagedJszFileBecomesAServerGap() throws Exception {
         String manifest =
                 "{\"v\":[{\"Name\":\"artifact_type\",\"Value\":\"variables\"},{\"Name\":\"server\",\"Value\":\"a\"}],"
                         + "\"j\":[{\"Name\":\"artifact_type\",\"Value\":\"jetstream_info\"},{\"Name\":\"server\",\"Value\":\"a\"}]}";

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Observes fake clusters that reply as servers of several versions do, or with malformed data. */
 final class ObserverTest {
-    private record World(List<String> ping, Map<String, String> jsz) implements Snapshots.Answers {
+    private record FixedReplies(List<String> ping, Map<String, String> jsz) implements Snapshots.Answers {
         @Override
         public String answer(String server, String what, String payload) {
             return what.equals("JSZ") ? jsz.getOrDefault(server, "") : "";
@@ -62,12 +62,12 @@ final class ObserverTest {
     }
 
     @Test
-    void aLeaderIsBelievedOnlyWhenItNamesItself() throws QueryFault {
-        var world = new World(
+    void serverIsLeaderOnlyIfItNamesItself() throws QueryFault {
+        var cluster = new FixedReplies(
                 List.of(ping("a"), ping("b")),
                 Map.of("Na", jsz("a", "dead", stream("dead", "b", 1)), "Nb", jsz("b", "a", stream("b", "a", 2))));
 
-        ClusterSnapshot snapshot = Snapshots.of(world);
+        ClusterSnapshot snapshot = Snapshots.of(cluster);
 
         assertThat(snapshot.meta().now().leader()).isNull();
         assertThat(snapshot.meta().size()).isEqualTo(2);
@@ -78,12 +78,12 @@ final class ObserverTest {
     }
 
     @Test
-    void twoWhoNameThemselvesAreNone() throws QueryFault {
-        var world = new World(
+    void groupWithTwoClaimantsHasNoLeader() throws QueryFault {
+        var cluster = new FixedReplies(
                 List.of(ping("a"), ping("b")),
                 Map.of("Na", jsz("a", "a", stream("a", "b", 1)), "Nb", jsz("b", "b", stream("b", "a", 2))));
 
-        ClusterSnapshot snapshot = Snapshots.of(world);
+        ClusterSnapshot snapshot = Snapshots.of(cluster);
 
         assertThat(snapshot.meta().now().leader()).isNull();
         assertThat(snapshot.meta().now().claims()).containsExactly(new ServerName("a"), new ServerName("b"));
@@ -93,9 +93,9 @@ final class ObserverTest {
     }
 
     @Test
-    void whatLooksLikeASecretIsKeptForUpdatesAndRedactedInTheFile() throws QueryFault, IOException {
+    void secretInStreamConfigIsKeptInMemoryAndRedactedInTheFile() throws QueryFault, IOException {
         ClusterSnapshot snapshot =
-                Snapshots.of(new World(List.of(ping("a")), Map.of("Na", jsz("a", "a", stream("a", "b", 1)))));
+                Snapshots.of(new FixedReplies(List.of(ping("a")), Map.of("Na", jsz("a", "a", stream("a", "b", 1)))));
 
         var file = new ByteArrayOutputStream();
         new SnapshotCodec().write(snapshot, file);
@@ -107,9 +107,9 @@ final class ObserverTest {
     }
 
     @Test
-    void aServerThatSaysNothingOfItsJetStreamIsAGap() throws QueryFault {
+    void serverWithoutJszReplyBecomesAGap() throws QueryFault {
         ClusterSnapshot snapshot =
-                Snapshots.of(new World(List.of(ping("a"), ping("b")), Map.of("Na", jsz("a", "a", ""))));
+                Snapshots.of(new FixedReplies(List.of(ping("a"), ping("b")), Map.of("Na", jsz("a", "a", ""))));
 
         assertThat(snapshot.servers())
                 .extracting(ServerState::jetstream)
@@ -118,7 +118,7 @@ final class ObserverTest {
     }
 
     @Test
-    void garbageIsAGapAndNeverAnException() throws QueryFault {
+    void malformedRepliesBecomeGapsNotExceptions() throws QueryFault {
         String cut = jsz("a", "a", stream("a", "b", 1)).replaceFirst("\"state\".*", "");
         for (String garbage : List.of(
                 "",
@@ -132,8 +132,8 @@ final class ObserverTest {
                 jsz("other", "a", ""),
                 "{\"server\":{},\"error\":\"x\"}",
                 "{\"data\":{\"account_details\":{\"a\":[[]]}}}")) {
-            ClusterSnapshot snapshot =
-                    Snapshots.of(new World(List.of(ping("a"), "rubbish", "{\"server\":7}"), Map.of("Na", garbage)));
+            ClusterSnapshot snapshot = Snapshots.of(
+                    new FixedReplies(List.of(ping("a"), "rubbish", "{\"server\":7}"), Map.of("Na", garbage)));
 
             assertThat(snapshot.servers()).as(garbage).hasSize(1);
             assertThat(snapshot.gaps())
@@ -144,12 +144,12 @@ final class ObserverTest {
     }
 
     @Test
-    void aServerThatOnlyTheConnectedOneDoesNotHearIsSeenOverAnother() throws QueryFault {
-        String led = jsz("a", "a", "")
+    void serverMissedByTheConnectedServerIsObservedAfterReconnecting() throws QueryFault {
+        String leaderJsz = jsz("a", "a", "")
                 .replace(
                         "\"cluster_size\":2",
                         "\"cluster_size\":2,\"replicas\":[{\"name\":\"b\",\"current\":true,\"active\":1000}]");
-        var world = new Snapshots.Answers() {
+        var cluster = new Snapshots.Answers() {
             private boolean switched;
 
             @Override
@@ -164,7 +164,7 @@ final class ObserverTest {
                 if (!what.equals("JSZ")) {
                     return "";
                 }
-                return server.equals("Na") ? led : jsz("b", "a", "");
+                return server.equals("Na") ? leaderJsz : jsz("b", "a", "");
             }
 
             @Override
@@ -174,28 +174,30 @@ final class ObserverTest {
             }
         };
 
-        assertThat(Snapshots.of(world).servers()).extracting(ServerState::name).contains(new ServerName("b"));
+        assertThat(Snapshots.of(cluster).servers())
+                .extracting(ServerState::name)
+                .contains(new ServerName("b"));
     }
 
     /** The last heartbeat is 1.2 s old, so it vouches for the server for another 0.8 s. */
     @Test
-    void aServerThatTheLeaderHeardLatelyIsAwaitedNoLongerThanThat() throws QueryFault {
-        String led = jsz("a", "a", "")
+    void serverWithRecentHeartbeatIsAwaitedUntilTheHeartbeatExpires() throws QueryFault {
+        String leaderJsz = jsz("a", "a", "")
                 .replace(
                         "\"cluster_size\":2",
                         "\"cluster_size\":2,\"replicas\":[{\"name\":\"b\",\"current\":true,\"active\":1200000000}]");
         var pauses = new ArrayList<Duration>();
-        var censuses = new AtomicInteger();
-        var world = new Snapshots.Answers() {
+        var pings = new AtomicInteger();
+        var cluster = new Snapshots.Answers() {
             @Override
             public List<String> ping() {
-                censuses.incrementAndGet();
+                pings.incrementAndGet();
                 return List.of(ObserverTest.ping("a"));
             }
 
             @Override
             public String answer(String server, String what, String payload) {
-                return what.equals("JSZ") ? led : "";
+                return what.equals("JSZ") ? leaderJsz : "";
             }
 
             @Override
@@ -204,17 +206,17 @@ final class ObserverTest {
             }
         };
 
-        Snapshots.of(world);
+        Snapshots.of(cluster);
 
         assertThat(pauses).contains(Duration.ofMillis(800));
-        assertThat(censuses).hasValue(2);
+        assertThat(pings).hasValue(2);
     }
 
     @Test
-    void aRequestThatNobodyAnswersIsAwaitedForLongOnlyOnce() throws QueryFault {
+    void timeoutShortensTheTimeoutOfLaterObservations() throws QueryFault {
         var now = new AtomicReference<>(Instant.EPOCH);
-        var limits = new ArrayList<Duration>();
-        var world = new Snapshots.Answers() {
+        var timeouts = new ArrayList<Duration>();
+        var cluster = new Snapshots.Answers() {
             @Override
             public List<String> ping() {
                 return List.of(ObserverTest.ping("a"));
@@ -225,7 +227,7 @@ final class ObserverTest {
                 return what.equals("JSZ") ? jsz("a", "a", "") : "";
             }
         };
-        var silent = new Snapshots.Answers() {
+        var unresponsiveAccount = new Snapshots.Answers() {
             @Override
             public List<String> ping() {
                 return List.of();
@@ -238,23 +240,24 @@ final class ObserverTest {
 
             @Override
             public Reply ask(String subject, String payload, Duration deadline) {
-                limits.add(deadline);
+                timeouts.add(deadline);
                 now.updateAndGet(t -> t.plus(deadline).plusMillis(1));
                 return new Reply.TimedOut();
             }
         };
-        var observer = new Observer(world, new TreeMap<>(Map.of("APP", silent)), Timeouts.USUAL, now::get);
+        var observer =
+                new Observer(cluster, new TreeMap<>(Map.of("APP", unresponsiveAccount)), Timeouts.USUAL, now::get);
 
         observer.observe(Expected.NOTHING);
         observer.observe(Expected.NOTHING);
 
-        assertThat(limits).containsExactly(Duration.ofSeconds(8), Duration.ofSeconds(3));
+        assertThat(timeouts).containsExactly(Duration.ofSeconds(8), Duration.ofSeconds(3));
     }
 
     /** Behind a busy link, a reply can arrive after the ping has timed out. */
     @Test
-    void aServerThatGreetsAndAnswersLateIsAskedAgain() throws QueryFault {
-        var world = new Snapshots.Answers() {
+    void serverThatGreetsButMissesThePingIsQueriedDirectly() throws QueryFault {
+        var cluster = new Snapshots.Answers() {
             @Override
             public List<String> ping() {
                 return List.of(ObserverTest.ping("a"));
@@ -275,7 +278,7 @@ final class ObserverTest {
             }
         };
 
-        assertThat(Snapshots.of(world).servers())
+        assertThat(Snapshots.of(cluster).servers())
                 .extracting(ServerState::jetstream)
                 .containsExactly(JetStream.ENABLED, JetStream.ENABLED);
     }
@@ -285,8 +288,8 @@ final class ObserverTest {
      * through.
      */
     @Test
-    void anAnswerThatBreaksTheConnectionLeavesItsServerUnheard() throws QueryFault {
-        var world = new Snapshots.Answers() {
+    void replyThatBreaksTheConnectionLeavesItsServerPartiallyObserved() throws QueryFault {
+        var cluster = new Snapshots.Answers() {
             @Override
             public List<String> ping() {
                 return List.of(ObserverTest.ping("a"), ObserverTest.ping("b"));
@@ -305,21 +308,21 @@ final class ObserverTest {
             }
         };
 
-        ClusterSnapshot seen = Snapshots.of(world);
+        ClusterSnapshot snapshot = Snapshots.of(cluster);
 
-        assertThat(seen.unheard()).containsExactly(new ServerName("b"));
-        assertThat(seen.meta().now().leader()).isEqualTo(new ServerName("b"));
-        assertThat(seen.gaps())
+        assertThat(snapshot.unheard()).containsExactly(new ServerName("b"));
+        assertThat(snapshot.meta().now().leader()).isEqualTo(new ServerName("b"));
+        assertThat(snapshot.gaps())
                 .anyMatch(
                         g -> g.isAboutServer(new ServerName("b")) && g.reason().contains("max_pending"));
     }
 
     @Test
-    void leafNodesThatAServerDoesNotTellInTimeAreNotLost() throws QueryFault {
+    void leafNodesAreUnknownIfLeafzTimesOut() throws QueryFault {
         String ping = ping("a").replace("\"jetstream\"", "\"time\":\"2026-01-01T00:00:00Z\",\"jetstream\"");
         for (int connected : List.of(0, 1)) {
             String varz = "{\"data\":{\"leafnodes\":" + connected + "}}";
-            var world = new Snapshots.Answers() {
+            var cluster = new Snapshots.Answers() {
                 @Override
                 public List<String> ping() {
                     return List.of(ping);
@@ -336,17 +339,18 @@ final class ObserverTest {
                 }
             };
 
-            ServerState.Links links = Snapshots.of(world).servers().get(0).now().links();
-            assertThat(Objects.requireNonNull(links).leafs()).isEqualTo(connected == 0 ? List.of() : null);
+            ServerState.Links links =
+                    Snapshots.of(cluster).servers().get(0).now().links();
+            assertThat(Objects.requireNonNull(links).leafNodes()).isEqualTo(connected == 0 ? List.of() : null);
         }
     }
 
     @Test
-    void aCandidateOfAReleaseIsThatRelease() throws QueryFault {
+    void releaseCandidateIsParsedAsItsVersion() throws QueryFault {
         String candidate = "{\"server\":" + server("a", "2.11.0-RC.1") + "}";
         String odd = "{\"server\":" + server("b", "devel") + "}";
 
-        ClusterSnapshot snapshot = Snapshots.of(new World(List.of(candidate, odd), Map.of()));
+        ClusterSnapshot snapshot = Snapshots.of(new FixedReplies(List.of(candidate, odd), Map.of()));
 
         assertThat(snapshot.servers())
                 .extracting(ServerState::version)
@@ -355,16 +359,17 @@ final class ObserverTest {
     }
 
     @Test
-    void aLoginToAnotherAccountIsToldByTheConnectedServer() {
-        assertThat(fault(new ClusterQuery.Reply.Answer("{\"data\":{\"account\":\"ACC1\"}}")))
+    void credentialsOfANonSystemAccountFailAsALoginError() {
+        assertThat(observeWithoutPingReplies(new ClusterQuery.Reply.Answer("{\"data\":{\"account\":\"ACC1\"}}")))
                 .hasMessageContaining("The login is to the account `ACC1`")
                 .returns(QueryFault.Reason.LOGIN, QueryFault::reason);
-        assertThat(fault(new ClusterQuery.Reply.NobodyThere())).returns(QueryFault.Reason.LOGIN, QueryFault::reason);
+        assertThat(observeWithoutPingReplies(new ClusterQuery.Reply.NobodyThere()))
+                .returns(QueryFault.Reason.LOGIN, QueryFault::reason);
     }
 
     @Test
-    void accountsWithoutStreamsAreSeen() throws QueryFault {
-        ClusterSnapshot seen = Snapshots.of(new Snapshots.Answers() {
+    void accountsWithoutStreamsAppearInTheSettings() throws QueryFault {
+        ClusterSnapshot snapshot = Snapshots.of(new Snapshots.Answers() {
             @Override
             public List<String> ping() {
                 return List.of(ObserverTest.ping("a"));
@@ -382,7 +387,7 @@ final class ObserverTest {
             }
         });
 
-        assertThat(seen.servers())
+        assertThat(snapshot.servers())
                 .singleElement()
                 .satisfies(s -> assertThat(s.now().settings())
                         .contains("\"accounts\":{\"CORE\":{},\"IDLE\":{\"jetstream\":true}}"));
@@ -390,14 +395,14 @@ final class ObserverTest {
 
     /** A suspended server keeps its connections (SIGSTOP, 2.10.27), so other credentials would not help. */
     @Test
-    void aConnectedServerThatSaysNothingIsNoWrongLogin() {
-        assertThat(fault(new ClusterQuery.Reply.TimedOut()))
+    void unresponsiveConnectedServerFailsAsALostConnection() {
+        assertThat(observeWithoutPingReplies(new ClusterQuery.Reply.TimedOut()))
                 .hasMessageContaining("not even the connected one")
                 .returns(QueryFault.Reason.LOST, QueryFault::reason);
     }
 
-    private static QueryFault fault(ClusterQuery.Reply aboutUser) {
-        var nobody = new Snapshots.Answers() {
+    private static QueryFault observeWithoutPingReplies(ClusterQuery.Reply aboutUser) {
+        var cluster = new Snapshots.Answers() {
             @Override
             public List<String> ping() {
                 return List.of();
@@ -413,7 +418,7 @@ final class ObserverTest {
                 return aboutUser;
             }
         };
-        return catchThrowableOfType(QueryFault.class, () -> Snapshots.of(nobody));
+        return catchThrowableOfType(QueryFault.class, () -> Snapshots.of(cluster));
     }
 
     /**
@@ -453,11 +458,12 @@ final class ObserverTest {
 
     /** 2.10.27 reports no origin for a mirror that has stopped copying. */
     @Test
-    void aMirrorWithoutNewsOfItsOriginHasNotHeardOfIt() throws QueryFault {
+    void mirrorWithoutReportedOriginHasNoContactWithIt() throws QueryFault {
         String mirror =
                 stream("a", "b", 1).replace("\"num_replicas\":2", "\"num_replicas\":2,\"mirror\":{\"name\":\"O\"}");
 
-        ClusterSnapshot snapshot = Snapshots.of(new World(List.of(ping("a")), Map.of("Na", jsz("a", "a", mirror))));
+        ClusterSnapshot snapshot =
+                Snapshots.of(new FixedReplies(List.of(ping("a")), Map.of("Na", jsz("a", "a", mirror))));
 
         assertThat(snapshot.streams().get(0).now().origins())
                 .containsExactly(new StreamState.Origin("O", 0, null, null));
@@ -465,28 +471,29 @@ final class ObserverTest {
 
     /** 2.10.27 reported a lag of zero for hours while it copied nothing. */
     @Test
-    void whatACopyLacksCountsWhateverItsLeaderTells() throws QueryFault {
+    void sourceLagIsComputedWhenTheLeaderWronglyReportsZero() throws QueryFault {
         String streams = "{\"id\":\"A\",\"stream_detail\":["
-                + one("O", 3400, "")
+                + singleReplicaStream("O", 3400, "")
                 + ","
-                + one("COPY", 100, ",\"sources\":[{\"name\":\"O\"}]")
+                + singleReplicaStream("COPY", 100, ",\"sources\":[{\"name\":\"O\"}]")
                         .replace("\"state\"", "\"sources\":[{\"name\":\"O\",\"lag\":0,\"active\":5}],\"state\"")
                 + "]}";
 
-        ClusterSnapshot snapshot = Snapshots.of(new World(List.of(ping("a")), Map.of("Na", jsz("a", "a", streams))));
+        ClusterSnapshot snapshot =
+                Snapshots.of(new FixedReplies(List.of(ping("a")), Map.of("Na", jsz("a", "a", streams))));
 
         assertThat(snapshot.streams().get(0).now().origins())
                 .extracting(StreamState.Origin::lag)
                 .containsExactly(3300L);
     }
 
-    private static String one(String name, int messages, String config) {
+    private static String singleReplicaStream(String name, int messages, String config) {
         return "{\"name\":\"" + name + "\",\"cluster\":{\"leader\":\"a\"},\"config\":{\"num_replicas\":1" + config
                 + "},\"state\":{\"messages\":" + messages + ",\"last_seq\":" + messages + "}}";
     }
 
     @Test
-    void accountsThatComeBetweenPagesAreSeenOnce() throws QueryFault {
+    void accountCreatedBetweenPagesIsObservedOnce() throws QueryFault {
         ClusterSnapshot snapshot = Snapshots.of(new Paged());
 
         assertThat(snapshot.streams())
@@ -523,7 +530,7 @@ final class ObserverTest {
     }
 
     @Test
-    void aLeaderOnlyLacksMessagesIfItStillDoesWhenAskedLast() throws QueryFault {
+    void leaderIsBehindOnlyIfASecondQueryConfirmsIt() throws QueryFault {
         ClusterSnapshot busy = Snapshots.of(new Arriving(new AtomicInteger(), 25));
         ClusterSnapshot behind = Snapshots.of(new Arriving(new AtomicInteger(), 10));
 
@@ -566,7 +573,7 @@ final class ObserverTest {
     }
 
     @Test
-    void decisionsThatAreNotSavedYetAreCountedWhereTheyMatter() throws QueryFault {
+    void metaLogIsReadOnlyOnVersionsWhereEmptyVotesDiffer() throws QueryFault {
         assertThat(log("2.12.15")).isEqualTo(new ServerState.MetaLog(11, 3));
         assertThat(log("2.11.17")).as("an empty server votes like any other").isNull();
     }
@@ -581,7 +588,7 @@ final class ObserverTest {
     }
 
     @Test
-    void tenThousandStreamsAreSeen() throws QueryFault {
+    void tenThousandStreamsAreObservedCompletely() throws QueryFault {
         ClusterSnapshot snapshot = Snapshots.of(new ManyStreams(10_000));
 
         assertThat(snapshot.streams())
@@ -613,16 +620,16 @@ final class ObserverTest {
     }
 
     private static ClusterSnapshot withAccount(ClusterQuery.Reply consumers) throws QueryFault {
-        var world = new World(List.of(ping("a")), Map.of("Na", jsz("a", "a", stream("a", "b", 1))));
+        var cluster = new FixedReplies(List.of(ping("a")), Map.of("Na", jsz("a", "a", stream("a", "b", 1))));
         var account = new Account(new ClusterQuery.Reply.Answer("{\"total\":1,\"streams\":[\"S\"]}"), consumers);
-        return Snapshots.of(world, new TreeMap<>(Map.of("A", account)));
+        return Snapshots.of(cluster, new TreeMap<>(Map.of("A", account)));
     }
 
     @Test
-    void aConsumerWithoutACopyOnAnAnsweringServerIsSeenByItsNameOnly() throws QueryFault {
+    void consumerWithoutReachableReplicaIsListedByNameOnly() throws QueryFault {
         ClusterSnapshot snapshot = withAccount(new ClusterQuery.Reply.Answer("{\"total\":1,\"consumers\":[\"c1\"]}"));
 
-        assertThat(snapshot.streams().get(0).consumers()).containsExactly(ConsumerState.unseen("c1"));
+        assertThat(snapshot.streams().get(0).consumers()).containsExactly(ConsumerState.listedOnly("c1"));
         assertThat(snapshot.gaps()).noneMatch(g -> g.isAboutAccount("A"));
     }
 

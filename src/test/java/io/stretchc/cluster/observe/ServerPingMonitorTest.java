@@ -17,62 +17,63 @@ class ServerPingMonitorTest {
     private final Servers servers = new Servers();
 
     @Test
-    void aServerThatDiesWithARequestUnderWayIsGone() throws Exception {
-        try (var watch = new ServerPingMonitor(servers, () -> 0)) {
+    void serverThatDiesDuringARequestIsGone() throws Exception {
+        try (var monitor = new ServerPingMonitor(servers, () -> 0)) {
             servers.hear("NA", "NB");
             servers.dead.add("NB");
 
-            assertThat(watch.ask("$SYS.REQ.SERVER.NB.JSZ", "{}", LONG)).isEqualTo(new ClusterQuery.Reply.NobodyThere());
-            assertThat(watch.gone("NB")).isTrue();
-            assertThat(watch.gone("NA")).isFalse();
+            assertThat(monitor.ask("$SYS.REQ.SERVER.NB.JSZ", "{}", LONG))
+                    .isEqualTo(new ClusterQuery.Reply.NobodyThere());
+            assertThat(monitor.gone("NB")).isTrue();
+            assertThat(monitor.gone("NA")).isFalse();
             assertThat(servers.asked).containsExactly("$SYS.REQ.SERVER.NB.JSZ", "$SYS.REQ.SERVER.NB.STATSZ");
         }
     }
 
     @Test
-    void aServerThatTakesItsTimeIsWaitedForToTheEnd() throws Exception {
-        try (var watch = new ServerPingMonitor(servers, () -> 0)) {
+    void slowServerTimesOutButIsNotGone() throws Exception {
+        try (var monitor = new ServerPingMonitor(servers, () -> 0)) {
             servers.hear("NA");
             servers.slow.add("NA");
 
-            assertThat(watch.ask("$SYS.REQ.SERVER.NA.JSZ", "{}", LONG)).isEqualTo(new ClusterQuery.Reply.TimedOut());
-            assertThat(watch.gone("NA")).isFalse();
+            assertThat(monitor.ask("$SYS.REQ.SERVER.NA.JSZ", "{}", LONG)).isEqualTo(new ClusterQuery.Reply.TimedOut());
+            assertThat(monitor.gone("NA")).isFalse();
         }
     }
 
     @Test
-    void aServerThatDoesNotKnowARequestIsThere() throws Exception {
-        try (var watch = new ServerPingMonitor(servers, () -> 0)) {
+    void serverWithoutTheRequestedEndpointIsNotGone() throws Exception {
+        try (var monitor = new ServerPingMonitor(servers, () -> 0)) {
             servers.hear("NA");
             servers.unknown.add("RAFTZ");
 
-            assertThat(watch.ask("$SYS.REQ.SERVER.NA.RAFTZ", "{}", LONG))
+            assertThat(monitor.ask("$SYS.REQ.SERVER.NA.RAFTZ", "{}", LONG))
                     .isEqualTo(new ClusterQuery.Reply.NobodyThere());
-            assertThat(watch.gone("NA")).isFalse();
+            assertThat(monitor.gone("NA")).isFalse();
         }
     }
 
     @Test
-    void whatOthersAreAskedTellsNothingOfServers() throws Exception {
-        try (var watch = new ServerPingMonitor(servers, () -> 0)) {
+    void jetStreamApiRequestIsPassedOnWithoutALivenessCheck() throws Exception {
+        try (var monitor = new ServerPingMonitor(servers, () -> 0)) {
             servers.hear("NA");
 
-            assertThat(watch.ask("$JS.API.SERVER.REMOVE", "{}", LONG)).isInstanceOf(ClusterQuery.Reply.Answer.class);
+            assertThat(monitor.ask("$JS.API.SERVER.REMOVE", "{}", LONG)).isInstanceOf(ClusterQuery.Reply.Answer.class);
             assertThat(servers.asked).containsExactly("$JS.API.SERVER.REMOVE");
         }
     }
 
     @Test
-    void anotherServerIsTriedOnlyWhenAnswersAreMissedForSeconds() throws Exception {
+    void monitorSwitchesServerOnlyAfterFiveSecondsOfMissedReplies() throws Exception {
         var now = new AtomicLong(1);
-        try (var watch = new ServerPingMonitor(servers, now::get)) {
+        try (var monitor = new ServerPingMonitor(servers, now::get)) {
             for (int second = 0; second < 5; second++) {
-                watch.switchServer();
+                monitor.switchServer();
                 now.addAndGet(1_000_000_000L);
             }
             assertThat(servers.switched).isZero();
 
-            watch.switchServer();
+            monitor.switchServer();
 
             assertThat(servers.switched).isOne();
         }
@@ -122,11 +123,11 @@ class ServerPingMonitorTest {
             if (unknown.stream().anyMatch(subject::endsWith)) {
                 return new Reply.NobodyThere();
             }
-            boolean knock = subject.endsWith(".STATSZ");
+            boolean isLivenessCheck = subject.endsWith(".STATSZ");
             if (dead.stream().anyMatch(subject::contains)) {
-                return knock || !futile.getAsBoolean() ? new Reply.NobodyThere() : new Reply.TimedOut();
+                return isLivenessCheck || !futile.getAsBoolean() ? new Reply.NobodyThere() : new Reply.TimedOut();
             }
-            return !knock && slow.stream().anyMatch(subject::contains) && !futile.getAsBoolean()
+            return !isLivenessCheck && slow.stream().anyMatch(subject::contains) && !futile.getAsBoolean()
                     ? new Reply.TimedOut()
                     : new Reply.Answer("{}");
         }

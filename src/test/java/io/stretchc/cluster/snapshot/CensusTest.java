@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class CensusTest {
-    private static final Census.Roll ROLL =
+    private static final Census.Roll EXPECTED =
             new Census.Roll("C", List.of(name("a"), name("b")), List.of(name("arbiter")));
 
     private static ServerName name(String text) {
@@ -49,7 +49,7 @@ final class CensusTest {
     }
 
     @Test
-    void saysWhoIsMissingWhoIsTooManyAndWhoIsTwice() {
+    void censusListsMissingUndeclaredAndDuplicateServers() {
         Census census = Census.of(
                 snapshot(
                         responding("a", "1", "C", "2.10.0"),
@@ -57,26 +57,26 @@ final class CensusTest {
                         responding("arbiter", "3", "C", "2.10.0"),
                         responding("x", "4", "C", "2.10.0"),
                         responding("leaf", "5", "LEAF", "2.10.0")),
-                ROLL);
+                EXPECTED);
 
         assertThat(census.missing()).containsExactly(name("b"));
         assertThat(census.strangers()).containsExactly(name("x"));
         assertThat(census.doubles()).containsExactly(name("a"));
-        assertThat(census.foreign()).isEmpty();
+        assertThat(census.foreignClusters()).isEmpty();
         assertThat(census.twoLeaders()).isTrue();
         assertThat(census.mixedVersions()).isTrue();
         assertThat(census.tooOld()).isEqualTo(new ServerVersion(2, 8, 4));
     }
 
     @Test
-    void aClusterThatAnswersBesideThisOneIsConnectedToIt() {
+    void otherClusterIsConnectedOnlyIfBothRespondToThePing() {
         ServerState own = responding("a", "1", "C", "2.10.0");
         ServerState other = responding("o", "9", "OTHER", "2.10.0");
         ServerState greeted = greetingOnly("o", "9", "OTHER", "2.10.0");
 
-        assertThat(Census.of(snapshot(own, other), ROLL).connected()).containsExactly("OTHER");
-        assertThat(Census.of(snapshot(own, other), ROLL).twoClusters()).isFalse();
-        assertThat(Census.of(snapshot(other), ROLL).foreign())
+        assertThat(Census.of(snapshot(own, other), EXPECTED).connected()).containsExactly("OTHER");
+        assertThat(Census.of(snapshot(own, other), EXPECTED).twoClusters()).isFalse();
+        assertThat(Census.of(snapshot(other), EXPECTED).foreignClusters())
                 .as("instead of it")
                 .containsExactly("OTHER");
         assertThat(Census.of(snapshot(own, greeted), null).twoClusters())
@@ -85,8 +85,8 @@ final class CensusTest {
     }
 
     @Test
-    void aServerThatIsNotReachedThroughItsOwnClusterIsCutOff() {
-        Census census = Census.of(snapshot(greetingOnly("b", "9", "C", "2.10.0")), ROLL);
+    void serverThatOnlyGreetsIsPartitioned() {
+        Census census = Census.of(snapshot(greetingOnly("b", "9", "C", "2.10.0")), EXPECTED);
 
         assertThat(census.cutOff()).containsExactly(name("b"));
         assertThat(census.twoClusters()).isFalse();

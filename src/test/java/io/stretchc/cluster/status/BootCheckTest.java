@@ -36,7 +36,7 @@ class BootCheckTest {
     }
 
     @Test
-    void aLeaderThatLostItsQuorumIsNoEvidence() {
+    void aServerWaitsIfTheMetaLeaderHasNoQuorum() {
         assertThat(boot("a1", running("b1", "b2").ledBy("b1"))).isEqualTo(WAIT);
     }
 
@@ -46,7 +46,7 @@ class BootCheckTest {
     }
 
     @Test
-    void aStandInForAnotherServerOfTheSiteFencesItToo() {
+    void aServerIsFencedByAStandInForAnotherServerOfItsSite() {
         assertThat(boot("a1", running("b1", "b2").standbys("a2", "a3").ledBy("b1")))
                 .isEqualTo(FENCED);
     }
@@ -71,7 +71,7 @@ class BootCheckTest {
     }
 
     @Test
-    void aQuorumThatArbitersRestoredIsNoEvidenceForTheAbsentSite() {
+    void aServerOfTheAbsentSiteWaitsIfArbitersRestoredTheQuorum() {
         TwoSites survivors = running("b1", "b2")
                 .standbys("b3", "b4", "b5", "b6")
                 .members("a1", "a2", "a3", "a4", "a5", "b1", "b2", "b3", "b4", "b5", "b6");
@@ -120,7 +120,7 @@ class BootCheckTest {
     }
 
     @Test
-    void aRunningServerThatCannotBeQueriedKeepsItWaiting() {
+    void aServerWaitsIfARunningServerCannotBeQueried() {
         var unqueried = List.of(new Survey.Unqueried(new ServerName("b1"), "TLS fails."));
         var survey = new Survey(TwoSites.TOPOLOGY, survey(running("a2")).partitions(), unqueried);
         assertThat(decide("a1", TwoSites.declaredTags("a1"), survey)).isEqualTo(WAIT);

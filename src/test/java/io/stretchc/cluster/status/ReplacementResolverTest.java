@@ -21,28 +21,28 @@ class ReplacementResolverTest {
     }
 
     @Test
-    void replacementsTakeThePlaceOfServersThatAreGone() {
-        ReplacementResolver now =
+    void runningReplacementsTakeThePlaceOfLostServers() {
+        ReplacementResolver resolved =
                 ReplacementResolver.of(World.TOPOLOGY, replaced().look());
 
-        assertThat(now.topology().backbone().voters().stream()
+        assertThat(resolved.topology().backbone().voters().stream()
                         .map(ServerModel::name)
                         .map(Object::toString))
                 .containsExactly("emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
-        assertThat(now.topology().backbone().reserves().stream()
+        assertThat(resolved.topology().backbone().reserves().stream()
                         .map(ServerModel::name)
                         .map(Object::toString))
                 .doesNotContain("us_1.1", "us_2.1", "us_3.1");
-        assertThat(now.notes()).hasSize(1);
-        assertThat(now.notes().get(0))
+        assertThat(resolved.notes()).hasSize(1);
+        assertThat(resolved.notes().get(0))
                 .contains("`us`", "`us_1.1`, `us_2.1`, `us_3.1`", "`{ name: us_1, generation: 1, ... }`");
-        var cluster = now.topology().backbone();
-        var roll = new Census.Roll(
+        var cluster = resolved.topology().backbone();
+        var expected = new Census.Roll(
                 cluster.name(),
                 cluster.servers().stream().map(ServerModel::name).toList(),
                 List.of());
-        assertThat(Census.of(replaced().look(), roll).missing()).isEmpty();
-        assertThat(Census.of(replaced().look(), roll).strangers()).isEmpty();
+        assertThat(Census.of(replaced().look(), expected).missing()).isEmpty();
+        assertThat(Census.of(replaced().look(), expected).strangers()).isEmpty();
     }
 
     /** One server was added after an earlier rebuild of the site. */
@@ -55,9 +55,9 @@ class ReplacementResolverTest {
         world.started("us_1.2").started("us_2.2").started("us_3.1");
         world.counting(6, "emea_1", "emea_2", "emea_3", "us_1.2", "us_2.2", "us_3.1");
 
-        ReplacementResolver now = ReplacementResolver.of(topology, world.look());
+        ReplacementResolver resolved = ReplacementResolver.of(topology, world.look());
 
-        assertThat(now.topology().backbone().servers())
+        assertThat(resolved.topology().backbone().servers())
                 .extracting(s -> s.name().text())
                 .containsExactlyInAnyOrder("emea_1", "emea_2", "emea_3", "us_1.2", "us_2.2", "us_3.1");
         assertThat(topology.backbone().replacements("us_1.1"))
@@ -66,18 +66,18 @@ class ReplacementResolverTest {
     }
 
     @Test
-    void nobodyMissesThemUnderTheirOldNames() {
+    void gapsAboutReplacedServersAreNotWarnings() {
         World world = replaced().gap("server us_1", "did not answer").gap("server us_1.2", "did not answer");
-        var there = ReplacementResolver.of(World.TOPOLOGY, world.look()).topology();
+        var topology = ReplacementResolver.of(World.TOPOLOGY, world.look()).topology();
 
-        assertThat(StatusReader.read(there, world.look(), null, "stretch.yaml", List.of())
+        assertThat(StatusReader.read(topology, world.look(), null, "stretch.yaml", List.of())
                         .warnings())
                 .filteredOn(w -> w.startsWith("Not seen"))
                 .containsExactly("Not seen: server us_1.2: did not answer");
     }
 
     @Test
-    void nothingChangesWhileAServerOfTheSiteIsThere() {
+    void topologyIsUnchangedWhileAnOriginalServerRuns() {
         World world = replaced();
         world.started("us_2");
 
@@ -92,7 +92,7 @@ class ReplacementResolverTest {
     }
 
     @Test
-    void aSiteThatIsGoneAndNotReplacedIsStillTheTopologys() {
+    void topologyIsUnchangedIfALostSiteHasNoRunningReplacements() {
         World world = World.healthy();
         world.killed("us_1", "us_2", "us_3").leaderless();
 

@@ -28,16 +28,16 @@ final class StatusReaderTest {
 
     /** Returns the status with a recommended plan. */
     private static ClusterStatus withPlan(World world) {
-        var due = NextStep.run(NextStep.Kind.PLAN, "To be done:", "stretchc plan stretch.yaml -o plan.yaml");
-        return StatusReader.read(World.TOPOLOGY, world.look(), null, "stretch.yaml", List.of(due));
+        var recommended = NextStep.run(NextStep.Kind.PLAN, "To be done:", "stretchc plan stretch.yaml -o plan.yaml");
+        return StatusReader.read(World.TOPOLOGY, world.look(), null, "stretch.yaml", List.of(recommended));
     }
 
-    private static List<ProblemKind> reasons(ClusterStatus status) {
+    private static List<ProblemKind> streamProblemKinds(ClusterStatus status) {
         return status.troubles().stream().map(Problem::reason).toList();
     }
 
     @Test
-    void allIsWell() {
+    void healthyClusterHasNoProblemsOrWarnings() {
         ClusterStatus status = World.healthy().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
@@ -53,15 +53,15 @@ final class StatusReaderTest {
 
     /** The lost host boots, and its server runs beside the stand-in that took its place. */
     @Test
-    void theProcessThatCameBesideAnotherIsNamedWithItsHost() {
+    void newestProcessOfADuplicateNameIsReportedWithItsHost() {
         ResolvedTopology topology = Topologies.resolve(
                 Topologies.STRETCH
                         .replace("name: us_1,", "name: us_1, host: 10.1.0.1,")
                         .replace(
                                 "placements:\n",
                                 "    stand_ins: [{ for: us_1, host: 10.2.0.1, ports: { client: 4230, cluster: 4250 } }]\nplacements:\n"));
-        ClusterSnapshot seen = World.of(topology).look();
-        ServerState booted = seen.server(new ServerName("us_1")).orElseThrow();
+        ClusterSnapshot snapshot = World.of(topology).look();
+        ServerState booted = snapshot.server(new ServerName("us_1")).orElseThrow();
         List<String> tags = topology.backbone().reserves(Role.STAND_IN).get(0).tags();
         var standIn = new ServerState(
                 booted.name(),
@@ -75,12 +75,12 @@ final class StatusReaderTest {
                 new ServerState.Now(
                         "N", "2025-12-31T23:00:00.5Z", null, booted.now().meta(), 0, 0));
         var both = new ClusterSnapshot(
-                seen.cluster(),
-                seen.domain(),
-                Stream.concat(seen.servers().stream(), Stream.of(standIn)).toList(),
-                seen.meta(),
-                seen.streams(),
-                seen.gaps());
+                snapshot.cluster(),
+                snapshot.domain(),
+                Stream.concat(snapshot.servers().stream(), Stream.of(standIn)).toList(),
+                snapshot.meta(),
+                snapshot.streams(),
+                snapshot.gaps());
 
         ClusterStatus status = StatusReader.read(topology, both, null, "stretch.yaml", List.of());
 
@@ -93,12 +93,12 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aConsumerWhoseOnlyCopyIsAwayIsAProblemOfItsStream() {
+    void consumerWithoutReachableReplicaIsAProblemOfItsStream() {
         World world = World.healthy();
         world.stream("foo").unseen.addAll(List.of("c1", "c2"));
 
         assertThat(world.killed("us_1").status().troubles())
-                .filteredOn(t -> t.reason() == ProblemKind.CONSUMER_AWAY)
+                .filteredOn(t -> t.reason() == ProblemKind.CONSUMER_UNAVAILABLE)
                 .singleElement()
                 .returns(List.of(new ServerName("us_1")), Problem::servers)
                 .returns(
@@ -108,12 +108,12 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aConsumerThatNobodyLeadsIsAProblemOfItsStream() {
+    void leaderlessConsumerIsAProblemOfItsStream() {
         World world = World.healthy();
         world.stream("foo").consumerLed = false;
 
         assertThat(world.status().troubles())
-                .filteredOn(t -> t.reason() == ProblemKind.CONSUMER_AWAY)
+                .filteredOn(t -> t.reason() == ProblemKind.CONSUMER_UNAVAILABLE)
                 .singleElement()
                 .satisfies(t ->
                         assertThat(t.text()).startsWith("No server leads the consumer `dur`, so it delivers nothing"));
@@ -142,7 +142,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void votesOfServersThatCameBackEmptyAreNotPromisedToElect() {
+    void headlinePromisesNoElectionIfVotersHaveEmptyLogs() {
         ClusterStatus status = World.healthy()
                 .killed("emea_1")
                 .leaderless()
@@ -156,32 +156,32 @@ final class StatusReaderTest {
     }
 
     @Test
-    void whereOnlyEmptyCopiesAnswerTheSilentOneIsCopiedFirst() {
+    void firstStepIsToCopyTheUnreachableStoreIfAllReachableReplicasAreEmpty() {
         World world = World.healthy().killed("emea_1").claimedBy("emea_2");
         world.stream("foo").leader = "us_1";
         world.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
 
         ClusterStatus status = world.status();
 
-        assertThat(reasons(status)).contains(ProblemKind.REST_SILENT);
+        assertThat(streamProblemKinds(status)).contains(ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE);
         assertThat(status.next().get(0).text()).startsWith("Copy the store of `emea_1` before you start it");
     }
 
     /** Members that restarted empty never heard from the unreachable one; those of a new stream have. */
     @Test
-    void aNewStreamWithASilentMemberIsNotTakenForAnEmptiedOne() {
+    void newStreamWithAnUnreachableMemberIsNotReportedAsEmptied() {
         World world = World.healthy().killed("emea_1").claimedBy("emea_2");
         world.stream("foo").leader = "us_1";
         world.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
         world.stream("foo").heard = Duration.ofSeconds(40);
 
-        assertThat(reasons(world.status()))
-                .contains(ProblemKind.REPLICA_SILENT)
-                .doesNotContain(ProblemKind.REST_SILENT);
+        assertThat(streamProblemKinds(world.status()))
+                .contains(ProblemKind.REPLICA_UNREACHABLE)
+                .doesNotContain(ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE);
     }
 
     @Test
-    void streamsThatWentBackSinceAnEarlierSnapshotAreNamed() {
+    void streamThatLostMessagesSinceTheBaselineIsReported() {
         World world = World.healthy();
         var before = world.look();
         world.stream("foo").messages.replaceAll((server, last) -> last - 2);
@@ -189,25 +189,25 @@ final class StatusReaderTest {
         ClusterStatus status = StatusReader.read(World.TOPOLOGY, world.look(), before, "stretch.yaml", List.of());
 
         assertThat(status.troubles()).singleElement().satisfies(t -> {
-            assertThat(t.reason()).isEqualTo(ProblemKind.WENT_BACK);
+            assertThat(t.reason()).isEqualTo(ProblemKind.MESSAGES_LOST);
             assertThat(t.text()).startsWith("The stream ends at 3, but ended at 5 before");
         });
         assertThat(status.next().get(0).text()).contains("Save the store of every server");
     }
 
     @Test
-    void withoutALeaderOfTheStreamItsConsumersAreNotNamedToo() {
+    void consumersOfALeaderlessStreamAreNotReportedSeparately() {
         World world = World.healthy().killed(US).leaderless();
         world.stream("foo").leader = null;
 
         assertThat(world.status().troubles())
                 .extracting(Problem::reason)
                 .contains(ProblemKind.NO_LEADER)
-                .doesNotContain(ProblemKind.CONSUMER_AWAY);
+                .doesNotContain(ProblemKind.CONSUMER_UNAVAILABLE);
     }
 
     @Test
-    void aLostSiteTakesTheQuorumWithIt() {
+    void losingHalfOfTheServersMeansNoMetaQuorum() {
         ClusterStatus status = World.healthy().killed(US).leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
@@ -216,7 +216,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aSiteThatIsAliveBehindACutIsNeverCalledLost() {
+    void partitionedSiteIsReportedWithoutSuggestingAFailover() {
         ClusterStatus status = World.healthy().cutOff(US).leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
@@ -229,7 +229,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aLeaderThatLostItsMajorityIsNotBelieved() {
+    void staleMetaLeaderWithoutAMajorityMeansNoMetaQuorum() {
         ClusterStatus status = World.healthy().killed(US).status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
@@ -240,7 +240,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aLeaderThatReachesTooFewIsIsolatedAlthoughAllAnswer() {
+    void isolatedMetaLeaderMeansNoMetaQuorumAlthoughAllServersRespond() {
         ClusterStatus status =
                 World.healthy().offline("us_1", "us_2", "us_3", "emea_2").status();
 
@@ -249,7 +249,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void anElectionIsNoLossOfQuorum() {
+    void metaElectionIsDegradedNotALossOfQuorum() {
         ClusterStatus status = World.healthy().leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
@@ -257,7 +257,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aSiteThatWasGivenUpIsRestoredAndNotStarted() {
+    void clusterWithARemovedSiteIsDegraded() {
         ClusterStatus status = World.healthy()
                 .killed(US)
                 .counting(3, "emea_1", "emea_2", "emea_3")
@@ -267,7 +267,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aStreamThatARecoveryMovedIsNotEditedBeforeTheSiteIsBack() {
+    void noManualEditIsSuggestedForAStreamThatAFailoverMoved() {
         World world = World.healthy()
                 .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
                 .killed(US)
@@ -275,12 +275,12 @@ final class StatusReaderTest {
         world.stream("foo").placement = List.of("dc:1");
         ClusterStatus status = withPlan(world);
 
-        assertThat(reasons(status)).contains(ProblemKind.CONFIG_DIFFERS);
+        assertThat(streamProblemKinds(status)).contains(ProblemKind.CONFIG_DIFFERS);
         assertThat(status.next()).noneMatch(n -> n.text().contains("nats stream edit"));
     }
 
     @Test
-    void twoLeadersAreASplit() {
+    void twoMetaLeadersMeanSplitBrain() {
         ClusterStatus status = World.healthy().claimedBy("emea_1", "us_1").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.SPLIT);
@@ -289,7 +289,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aRescueIsNamed() {
+    void activeRescueMeansRescuedState() {
         ClusterStatus status = World.healthy().killed(US).rescued(3).status();
 
         assertThat(status.state()).isEqualTo(ClusterState.RESCUED);
@@ -298,7 +298,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void anArbiterMeansThatItIsBeingRestored() {
+    void runningArbiterMeansRestoringState() {
         World world = World.healthy().killed(US).joined("emea_4");
         world.stream("foo").leader = null;
         ClusterStatus status = world.status();
@@ -310,7 +310,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void anUpgradeThatStoppedIsNamedWithItsRest() {
+    void headlineCountsServersByVersionDuringAnUpgrade() {
         World world = World.healthy();
         world.server("us_1").version = "2.10.29";
 
@@ -321,7 +321,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void whatAStandInStandsForDoesNotReturn() {
+    void runningStandInMeansRestoringState() {
         ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH.replace("    preferred_leader: true\n", """
                 preferred_leader: true
                 stand_ins:
@@ -337,7 +337,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void anArbiterCountsBeforeThereIsALeaderAsFarAsItsVersionLetsIt() {
+    void arbiterCountsAsAVoterWithoutALeaderOnlyOnOlderVersions() {
         World world = World.healthy().killed(US).leaderless().started("emea_4");
         assertThat(world.status().meta().live()).isEqualTo(4);
 
@@ -346,7 +346,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void catchingUpIsOnTheWayBack() {
+    void laggingReplicaMeansRestoringState() {
         World world = World.healthy();
         world.stream("foo").behind.add("us_1");
         ClusterStatus status = world.status();
@@ -367,7 +367,7 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
-        assertThat(status.troubles().get(0).reason()).isEqualTo(ProblemKind.NO_ROOM);
+        assertThat(status.troubles().get(0).reason()).isEqualTo(ProblemKind.REPLICA_STORAGE_FULL);
         assertThat(status.troubles().get(0).text())
                 .isEqualTo("`us_1` is 4000 behind. The storage of JetStream is at its limit there, so nothing more is"
                         + " stored.");
@@ -375,7 +375,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void oneServerLess() {
+    void oneUnreachableServerMeansDegradedState() {
         ClusterStatus status = World.healthy().killed("us_1").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
@@ -383,13 +383,13 @@ final class StatusReaderTest {
                 .isEqualTo(
                         "degraded: 5 of 6 servers answer (not `us_1`), `emea_1` leads the meta group of 6, problems in"
                                 + " 1 of 1 streams");
-        assertThat(reasons(status)).containsExactly(ProblemKind.REPLICA_SILENT);
+        assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.REPLICA_UNREACHABLE);
         assertThat(status.troubles().get(0).text())
                 .isEqualTo("`us_1` does not answer; 2 of 3 replicas are left, 0 more may fail.");
     }
 
     @Test
-    void aServerThatTheMetaGroupLeavesOutOrThatWasRemoved() {
+    void serverOutsideTheMetaGroupMeansDegradedState() {
         ClusterStatus out = World.healthy()
                 .counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2")
                 .status();
@@ -401,17 +401,17 @@ final class StatusReaderTest {
         assertThat(world.status().headline()).contains("without JetStream: `us_3`");
         world.stream("foo").members.remove("us_2");
         world.stream("foo").messages.remove("us_2");
-        assertThat(reasons(world.status())).contains(ProblemKind.REPLICAS_MISSING);
+        assertThat(streamProblemKinds(world.status())).contains(ProblemKind.REPLICAS_MISSING);
     }
 
     @Test
-    void nobodyIsToldToDeleteAStreamWhileAnElectionMayBeUnderWay() {
+    void deletingALeaderlessStreamIsNotSuggestedDuringAnElection() {
         World world = World.healthy();
         world.stream("foo").leader = null;
         world.stream("foo").replicas = 1;
         ClusterStatus status = withPlan(world);
 
-        assertThat(reasons(status)).contains(ProblemKind.NO_LEADER).doesNotContain(ProblemKind.CATCHING_UP);
+        assertThat(streamProblemKinds(status)).contains(ProblemKind.NO_LEADER).doesNotContain(ProblemKind.CATCHING_UP);
         assertThat(status.next())
                 .hasSize(2)
                 .last()
@@ -423,7 +423,7 @@ final class StatusReaderTest {
 
     /** nats-server switches its JetStream off when its disk is full (2.10.27, 2.15.1). */
     @Test
-    void aServerWithAFullDiskIsNotReadmittedAndHasItsCopies() {
+    void serverThatDisabledJetStreamIsReportedAsStillHoldingItsReplicas() {
         World world = World.healthy();
         var solo = new World.Stream("us_2");
         solo.members.clear();
@@ -447,7 +447,7 @@ final class StatusReaderTest {
 
     /** As after a downgrade from 2.15.1 to 2.12.15. */
     @Test
-    void aStreamThatIsNotServedIsNeitherRestoredNorDeleted() {
+    void restoringAnOfflineStreamIsNotSuggested() {
         World world = World.healthy();
         var fast = new World.Stream("us_2");
         fast.members.clear();
@@ -456,12 +456,14 @@ final class StatusReaderTest {
         fast.refused = "stream is offline: unsupported";
         ClusterStatus status = world.with("fast", fast).status();
 
-        assertThat(reasons(status)).contains(ProblemKind.NOT_SERVED).doesNotContain(ProblemKind.NO_COPY);
+        assertThat(streamProblemKinds(status))
+                .contains(ProblemKind.NOT_SERVED)
+                .doesNotContain(ProblemKind.NO_REACHABLE_REPLICA);
         assertThat(status.next()).extracting(NextStep::text).noneMatch(t -> t.contains("backup"));
     }
 
     @Test
-    void aReserveThatStoppedAndIsAMemberStillIsPurged() {
+    void stoppedStandbyThatIsStillAMemberMeansDegradedState() {
         ClusterStatus status = World.healthy().joined("emea_4").killed("emea_4").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
@@ -469,16 +471,16 @@ final class StatusReaderTest {
     }
 
     @Test
-    void everyTroubleOfAStreamHasItsName() {
+    void streamProblemsAreListedBySeverityWithTitleAndText() {
         World world = World.healthy();
         World.Stream gone = new World.Stream("us_1");
         gone.members.clear();
         gone.messages.clear();
         gone.leader = null;
         world.with("gone", gone);
-        World.Stream headless = new World.Stream("us_1", "us_2", "emea_1");
-        headless.leader = null;
-        world.with("headless", headless);
+        World.Stream leaderless = new World.Stream("us_1", "us_2", "emea_1");
+        leaderless.leader = null;
+        world.with("headless", leaderless);
         World.Stream small = new World.Stream("us_1", "us_2");
         world.with("small", small);
         World.Stream orphan = new World.Stream("us_1", "us_2", "emea_1");
@@ -486,16 +488,16 @@ final class StatusReaderTest {
         world.with("orphan", orphan);
         World.Stream misplaced = new World.Stream("us_1", "us_2", "us_3");
         world.with("misplaced", misplaced);
-        World.Stream haunted = new World.Stream("us_1", "us_2", "(abcdefgh)");
-        world.with("haunted", haunted);
+        World.Stream withStalePeer = new World.Stream("us_1", "us_2", "(abcdefgh)");
+        world.with("haunted", withStalePeer);
         world.stream("foo").placement = List.of("dc:2");
         world.stream("foo").replicas = 1;
 
-        List<String> told = world.status().troubles().stream()
+        List<String> descriptions = world.status().troubles().stream()
                 .map(t -> t.stream() + ": " + t.reason().title() + ": " + t.text())
                 .toList();
 
-        assertThat(told)
+        assertThat(descriptions)
                 .containsExactly(
                         "gone: no copy alive: The meta group knows the stream, but no server that answers has a copy.",
                         "headless: no leader: 3 of 3 replicas answer (`emea_1` with 5 messages, `us_1` with 5 messages,"
@@ -513,20 +515,20 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aDeclaredStreamThatIsNotThere() {
+    void declaredStreamIsMissingOnlyIfAllServersRespond() {
         World world = World.healthy().with("foo", new World.Stream("us_1", "us_2", "emea_1"));
         world.stream("foo").account = "OTHER";
         assertThat(world.status().troubles())
-                .anyMatch(t -> t.reason() == ProblemKind.NOT_THERE
+                .anyMatch(t -> t.reason() == ProblemKind.STREAM_MISSING
                         && t.text().equals("The stream is declared, but does not exist."));
         assertThat(world.status().undeclaredStreams()).isEqualTo(1);
 
-        assertThat(reasons(world.killed("us_3").status())).contains(ProblemKind.NO_COPY);
+        assertThat(streamProblemKinds(world.killed("us_3").status())).contains(ProblemKind.NO_REACHABLE_REPLICA);
     }
 
     /** The server's reply was late, or broke the connection. */
     @Test
-    void whatAServerDidNotTellIsNotMissing() {
+    void partiallyObservedServerMeansUnclearState() {
         ClusterStatus some = World.healthy().mute("emea_1").claimedBy("emea_2").status();
         ClusterStatus all = World.healthy()
                 .mute("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3")
@@ -535,7 +537,7 @@ final class StatusReaderTest {
 
         for (ClusterStatus status : List.of(some, all)) {
             assertThat(status.state()).isEqualTo(ClusterState.UNCLEAR);
-            assertThat(reasons(status)).containsExactly(ProblemKind.NOT_HEARD);
+            assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.PARTIALLY_OBSERVED);
             assertThat(status.next())
                     .singleElement()
                     .satisfies(n -> assertThat(n.text()).contains("`emea_1`", "Change nothing", "near the servers"))
@@ -547,19 +549,19 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aDeclaredStreamMayBeOnAServerThatDidNotTell() {
+    void declaredStreamIsNotMissingWhileAServerIsPartiallyObserved() {
         World world = World.healthy().with("foo", new World.Stream("us_1", "us_2", "emea_1"));
         world.stream("foo").account = "OTHER";
 
-        assertThat(reasons(world.mute("us_3").status())).containsExactly(ProblemKind.NOT_HEARD);
+        assertThat(streamProblemKinds(world.mute("us_3").status())).containsExactly(ProblemKind.PARTIALLY_OBSERVED);
     }
 
     /** Behind a busy link, replies to us are late while Raft heartbeats still arrive. */
     @Test
-    void aServerThatTheMetaLeaderHearsIsNeitherSilentNorCutOff() {
+    void serverWithRecentHeartbeatIsNeitherUnreachableNorPartitioned() {
         for (World world :
                 List.of(World.healthy().killed("us_3"), World.healthy().cutOff("us_3"))) {
-            ClusterStatus status = world.heard(Duration.ofSeconds(1)).status();
+            ClusterStatus status = world.lastHeartbeat(Duration.ofSeconds(1)).status();
 
             assertThat(status.state()).isEqualTo(ClusterState.UNCLEAR);
             assertThat(status.servers())
@@ -571,27 +573,29 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aServerThatTheMetaLeaderHeardLongAgoIsSilent() {
-        ClusterStatus status =
-                World.healthy().killed("us_3").heard(Duration.ofSeconds(20)).status();
+    void serverWithOldHeartbeatIsUnreachable() {
+        ClusterStatus status = World.healthy()
+                .killed("us_3")
+                .lastHeartbeat(Duration.ofSeconds(20))
+                .status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
     }
 
     /** Its tags allow servers of both sites, and nats-server chose three of one. */
     @Test
-    void aStreamInOneSiteOnlyIsNamedAndTheClusterStaysHealthy() {
+    void streamInOneSiteIsReportedAndTheClusterStaysHealthy() {
         var stream = new World.Stream("us_1", "us_2", "us_3");
         stream.placement = List.of();
         ClusterStatus status = World.healthy().with("near", stream).status();
 
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
-        assertThat(reasons(status)).containsExactly(ProblemKind.ONE_SITE);
+        assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.ONE_SITE);
     }
 
     /** A recovery placed the stream in one site, and its original placement is not recorded. */
     @Test
-    void aStreamThatIsNotDeclaredAndMayOnlyBeInOneSiteIsNamedWithAWayOut() {
+    void undeclaredStreamPlacedInOneSiteIsReportedWithARemedy() {
         var stream = new World.Stream("us_1", "us_2", "us_3");
         stream.placement = List.of("dc:1");
         ClusterStatus status = World.healthy().with("near", stream).status();
@@ -605,29 +609,29 @@ final class StatusReaderTest {
     }
 
     @Test
-    void aLeaderAwayFromHomeIsNoHarm() {
+    void leaderOutsideItsPreferredSiteLeavesTheClusterHealthy() {
         World world = World.healthy();
         world.stream("foo").leader = "us_1";
         ClusterStatus status = world.status();
 
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
-        assertThat(reasons(status)).containsExactly(ProblemKind.LEADER_AWAY);
+        assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.LEADER_MISPLACED);
     }
 
     @Test
-    void aStreamOnLentTagsIsNamedWithTheServer() {
+    void streamOnTemporaryTagsIsReportedWithTheServer() {
         World world = World.healthy();
         world.server("us_3").tags = List.of("unique:us_3", "dc:1", "ha:2", "ha:1");
         world.with("foo", new World.Stream("emea_1", "us_1", "us_3"));
         ClusterStatus status = world.status();
 
-        assertThat(reasons(status)).containsExactly(ProblemKind.ON_LENT_TAGS);
+        assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.ON_TEMPORARY_TAGS);
         assertThat(status.troubles().get(0).text())
                 .contains("`us_3` has a replica, but the topology does not give it all of the tags `ha:1`");
     }
 
     @Test
-    void aStreamOnAFallbackIsNoUnknownPlacement() {
+    void streamOnAFallbackPlacementIsNotReportedAsConfigDrift() {
         World world = World.healthy();
         var away = new World.Stream("us_1", "us_2", "us_3");
         away.placement = List.of("dc:1");
@@ -635,12 +639,14 @@ final class StatusReaderTest {
         var status = StatusReader.read(
                 io.stretchc.recovery.plan.SilentServer.TOPOLOGY, world.look(), null, "stretch.yaml", List.of());
 
-        assertThat(reasons(status)).contains(ProblemKind.ON_FALLBACK).doesNotContain(ProblemKind.CONFIG_DIFFERS);
+        assertThat(streamProblemKinds(status))
+                .contains(ProblemKind.ON_FALLBACK)
+                .doesNotContain(ProblemKind.CONFIG_DIFFERS);
         assertThat(status.troubles().get(0).text()).contains("the fallback `us` of its placement");
     }
 
     @Test
-    void oddThingsAreWarnings() {
+    void undeclaredServersTagDriftVersionsAndGapsAreWarnings() {
         World world = World.healthy().started("stranger").gap("account APP", "nobody lets me in");
         world.server("us_1").version = "2.11.4";
         world.server("us_2").version = "2.8.4";
@@ -660,7 +666,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void wordsForTheShellAreQuoted() {
+    void displayedArgumentsAreQuotedForTheShell() {
         assertThat(ShownWord.of("a/b-1.yaml")).isEqualTo("a/b-1.yaml");
         assertThat(ShownWord.of("my file's.yaml")).isEqualTo("'my file'\\''s.yaml'");
     }

@@ -48,7 +48,7 @@ public final class World {
     private int needed;
 
     /** The time since the meta leader heard from its members; zero if it never did. */
-    private Duration heard = Duration.ZERO;
+    private Duration lastHeartbeat = Duration.ZERO;
 
     private World() {}
 
@@ -217,8 +217,8 @@ public final class World {
     }
 
     /** Sets the time since the meta leader last heard from each member. */
-    public World heard(Duration ago) {
-        heard = ago;
+    public World lastHeartbeat(Duration ago) {
+        lastHeartbeat = ago;
         return this;
     }
 
@@ -275,7 +275,8 @@ public final class World {
         var meta = new MetaGroup(
                 size,
                 members.stream()
-                        .map(m -> member(m, new Member.Now(!offline.contains(m), offline.contains(m), 0, heard)))
+                        .map(m ->
+                                member(m, new Member.Now(!offline.contains(m), offline.contains(m), 0, lastHeartbeat)))
                         .toList(),
                 now);
         cutOff.forEach(n -> states.add(greeted(n)));
@@ -361,7 +362,7 @@ public final class World {
                         ? null
                         : new ConsumerState.Now(leader, s.delivered, s.delivered, s.ackFloor, s.ackFloor, 0, 2));
         var consumers = new ArrayList<>(s.consumer ? List.of(consumer) : List.of());
-        s.unseen.forEach(u -> consumers.add(ConsumerState.unseen(u)));
+        s.unseen.forEach(u -> consumers.add(ConsumerState.listedOnly(u)));
         return new StreamState(
                 s.account,
                 name,

@@ -18,15 +18,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to single servers, and parses what a server says about itself in any system reply. */
-final class ServerAnswer {
-    private ServerAnswer() {}
+final class ServerReplyParser {
+    private ServerReplyParser() {}
 
     /**
      * Parses the {@code server} header of a reply; empty if the reply is not from a nats-server.
      *
      * @param statistics the body of the reply; only that of a ping lists the connections
      */
-    static Optional<ServerState> read(JsonNode server, JsonNode statistics, Expected expected, Collection<Gap> gaps) {
+    static Optional<ServerState> parseServer(
+            JsonNode server, JsonNode statistics, Expected expected, Collection<Gap> gaps) {
         String id = server.path("id").asText("");
         String text = server.path("name").asText(id);
         if (id.isEmpty() || text.isEmpty()) {
@@ -34,16 +35,17 @@ final class ServerAnswer {
         }
         var name = new ServerName(text);
         String version = server.path("ver").asText("");
-        Optional<ServerVersion> release = ServerVersion.parse(version.replaceFirst("[-+].*", "")); // as in 2.11.0-RC.1
-        if (release.isEmpty()) {
+        Optional<ServerVersion> parsedVersion =
+                ServerVersion.parse(version.replaceFirst("[-+].*", "")); // as in 2.11.0-RC.1
+        if (parsedVersion.isEmpty()) {
             gaps.add(Gap.ofServer(name, "its version `" + version + "` is not one of nats-server"));
         }
         String start = statistics.path("start").textValue();
-        var now = new ServerState.Now(id, start, null, null, null, Usage.NONE, null, links(server, statistics));
+        var now = new ServerState.Now(id, start, null, null, null, Usage.NONE, null, parseLinks(server, statistics));
         return Optional.of(new ServerState(
                 name,
                 name.peerId(),
-                release.orElse(ServerVersion.UNREADABLE),
+                parsedVersion.orElse(ServerVersion.UNREADABLE),
                 server.path("cluster").asText(""),
                 server.path("domain").textValue(),
                 expected.sites().get(name),
@@ -53,17 +55,18 @@ final class ServerAnswer {
     }
 
     /** Servers list their routes by name (2.9 to 2.15); VARZ only has their number. */
-    private static ServerState.@Nullable Links links(JsonNode server, JsonNode statistics) {
+    private static ServerState.@Nullable Links parseLinks(JsonNode server, JsonNode statistics) {
         JsonNode routes = statistics.path("routes");
         if (!server.path("time").isTextual() || !statistics.has("start") || routes.isNumber()) {
             return null;
         }
         String time = server.path("time").asText();
-        return new ServerState.Links(time, names(routes), names(statistics.path("gateways")), null, null, 0, List.of());
+        return new ServerState.Links(
+                time, connectionNames(routes), connectionNames(statistics.path("gateways")), null, null, 0, List.of());
     }
 
     /** Returns the shortest round-trip time to each server. A route reports 0 before its first pong. */
-    static List<ServerState.Trip> trips(JsonNode routes) {
+    static List<ServerState.Trip> parseRoundTrips(JsonNode routes) {
         var trips = new TreeMap<ServerName, Duration>();
         for (JsonNode route : routes) {
             String to = route.path("remote_name").asText("");
@@ -81,7 +84,7 @@ final class ServerAnswer {
     }
 
     /** Returns the distinct, sorted names of a list of connections. */
-    static List<String> names(JsonNode connections) {
+    static List<String> connectionNames(JsonNode connections) {
         var names = new TreeSet<String>();
         connections.forEach(c -> names.add(c.path("name").asText("")));
         names.remove("");
@@ -92,24 +95,24 @@ final class ServerAnswer {
      * Returns whether a ping reply is from a standalone server: without a cluster, routes or gateways, and with no
      * other server in its system account. {@code active_servers} counts those, including leaf nodes (2.9.10 to 2.15.1).
      */
-    static boolean alone(String text) {
-        JsonNode answer = JsonText.tree(text);
-        JsonNode statistics = answer.path("statsz");
-        return answer.path("server").path("cluster").asText("").isEmpty()
+    static boolean isStandalone(String text) {
+        JsonNode reply = JsonText.tree(text);
+        JsonNode statistics = reply.path("statsz");
+        return reply.path("server").path("cluster").asText("").isEmpty()
                 && statistics.path("active_servers").asInt() == 1
                 && statistics.path("routes").isEmpty()
                 && statistics.path("gateways").isEmpty();
     }
 
-    static Reply ask(ClusterQuery system, ServerState server, String what, String payload, Duration limit)
+    static Reply request(ClusterQuery system, ServerState server, String endpoint, String payload, Duration timeout)
             throws QueryFault {
-        return system.ask(subject(server.now().id(), what), payload, limit);
+        return system.ask(endpointSubject(server.now().id(), endpoint), payload, timeout);
     }
 
     /**
      * Returns the subject of a server's endpoint. Real ids are alphanumeric; other characters could alter the subject.
      */
-    static String subject(String id, String what) {
-        return "$SYS.REQ.SERVER." + id.replaceAll("[^A-Za-z0-9]", "_") + "." + what;
+    static String endpointSubject(String id, String endpoint) {
+        return "$SYS.REQ.SERVER." + id.replaceAll("[^A-Za-z0-9]", "_") + "." + endpoint;
     }
 }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * behind at every observation. It keeps up if it soon reaches the position that its leader had at first. The probe
  * queries the affected servers again, at most three times within a second.
  */
-record LaterLook(ClusterQuery system, Timeouts timeouts) {
+record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
     /** The pause before each round, during which entries can replicate. */
     private static final List<Duration> PAUSES =
             List.of(Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofMillis(500));
@@ -73,7 +73,7 @@ record LaterLook(ClusterQuery system, Timeouts timeouts) {
         }
 
         void addLeaderView(Group group, List<Member> members) {
-            members.stream().filter(Member::standsStill).forEach(m -> upToDate.add(new MemberId(group, m.peer())));
+            members.stream().filter(Member::hasNoLag).forEach(m -> upToDate.add(new MemberId(group, m.peer())));
         }
     }
 
@@ -179,7 +179,7 @@ record LaterLook(ClusterQuery system, Timeouts timeouts) {
                 Position position = positions.get(member.peer());
                 boolean lacksMessages = position != null && target != null && !position.hasReached(target);
                 ServerState server = member.name() == null ? null : servers.get(member.name());
-                if (server != null && !member.is(leader.name()) && (lacksMessages || !member.standsStill())) {
+                if (server != null && !member.is(leader.name()) && (lacksMessages || !member.hasNoLag())) {
                     laggards.add(new Laggard(group, server, leader, target));
                 }
             }
@@ -212,7 +212,7 @@ record LaterLook(ClusterQuery system, Timeouts timeouts) {
                     queryMetaGroup(laggard.leader(), round);
                     return round;
                 }));
-        JetStreamReader.runInParallel(tasks, timeouts.parallel());
+        JetStreamReader.runInParallel(tasks, timeouts.parallelism());
         return round;
     }
 
@@ -228,7 +228,7 @@ record LaterLook(ClusterQuery system, Timeouts timeouts) {
     private void queryStreams(ServerState server, ObjectNode request, Round round) throws QueryFault {
         if (request(server, "JSZ", JsonText.line(request)) instanceof Reply.Answer answer) {
             try {
-                JetStreamAnswer.read(
+                JszParser.parse(
                         new StringReader(answer.text()), server.name(), report -> addStream(server, report, round));
             } catch (IOException e) {
                 // A member without a position does not count as keeping up.
@@ -238,14 +238,14 @@ record LaterLook(ClusterQuery system, Timeouts timeouts) {
 
     private static void addStream(ServerState server, StreamReport report, Round round) {
         var stream = new Group(report.account(), report.name(), "");
-        round.addPosition(stream, server.peer(), Position.of(report.copy()));
-        if (report.leads()) {
+        round.addPosition(stream, server.peer(), Position.of(report.replica()));
+        if (report.isLeader()) {
             round.addLeaderView(stream, report.members());
         }
         for (StreamReport.ConsumerReport consumer : report.consumers()) {
             var group =
                     new Group(report.account(), report.name(), consumer.state().name());
-            round.addPosition(group, server.peer(), Position.of(consumer.at()));
+            round.addPosition(group, server.peer(), Position.of(consumer.position()));
             if (consumer.state().now() != null) {
                 round.addLeaderView(group, consumer.state().members());
             }
@@ -271,13 +271,13 @@ record LaterLook(ClusterQuery system, Timeouts timeouts) {
         }
         // Servers before 2.10.18 report no positions for the meta group, only which members are current.
         JsonNode meta = request(leader, "JSZ", "{}").tree().path("data").path("meta_cluster");
-        List<Member> members = GroupReader.members(
+        List<Member> members = RaftGroupParser.parseMembers(
                 meta, leader.name(), meta.path("cluster_size").asInt());
         members.forEach(member -> round.addPosition(Group.META, member.peer(), Position.ofRaftIndex(0)));
         round.addLeaderView(Group.META, members);
     }
 
     private Reply request(ServerState server, String endpoint, String payload) throws QueryFault {
-        return ServerAnswer.ask(system, server, endpoint, payload, timeouts.answer());
+        return ServerReplyParser.request(system, server, endpoint, payload, timeouts.request());
     }
 }

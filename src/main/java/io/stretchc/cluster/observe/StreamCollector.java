@@ -31,11 +31,13 @@ import org.jspecify.annotations.Nullable;
  * without a leader, the one with the most members, then the first by server name. The order in which replies arrive
  * therefore has no effect. Thread-safe.
  */
-final class StreamBook {
-    private static final BinaryOperator<StreamReport> STREAM =
-            believed(StreamReport::leads, StreamReport::members, StreamReport::server);
-    private static final BinaryOperator<ConsumerReport> CONSUMER =
-            believed(c -> c.state().now() != null, c -> c.state().members(), c -> c.at().leader());
+final class StreamCollector {
+    private static final BinaryOperator<StreamReport> PICK_STREAM_REPORT =
+            moreAuthoritative(StreamReport::isLeader, StreamReport::members, StreamReport::server);
+    private static final BinaryOperator<ConsumerReport> PICK_CONSUMER_REPORT = moreAuthoritative(
+            c -> c.state().now() != null,
+            c -> c.state().members(),
+            c -> c.position().leader());
 
     private final Map<Key, Entry> entries = new HashMap<>();
 
@@ -54,18 +56,18 @@ final class StreamBook {
     }
 
     /** Returns the names of an account's streams for which a replica was reported. */
-    synchronized SortedSet<String> streams(String account) {
+    synchronized SortedSet<String> streamNames(String account) {
         var names = new TreeSet<String>();
         entries.keySet().stream().filter(k -> k.account().equals(account)).forEach(k -> names.add(k.stream()));
         return names;
     }
 
     /** Returns the names of an account's streams that have a member other than the given peers. */
-    synchronized SortedSet<String> streamsBeyond(String account, Set<String> peers) {
+    synchronized SortedSet<String> streamsWithOtherMembers(String account, Set<String> peers) {
         var names = new TreeSet<String>();
         entries.forEach((key, entry) -> {
             if (key.account().equals(account)
-                    && entry.told.members().stream().anyMatch(m -> !peers.contains(m.peer()))) {
+                    && entry.bestReport.members().stream().anyMatch(m -> !peers.contains(m.peer()))) {
                 names.add(key.stream());
             }
         });
@@ -76,9 +78,9 @@ final class StreamBook {
      * Returns the leaders whose replica ends before a follower's. Under load that is normal, because servers are
      * queried at different moments.
      */
-    synchronized SortedSet<ServerName> overtaken() {
+    synchronized SortedSet<ServerName> findLeadersBehind() {
         var names = new TreeSet<ServerName>();
-        entries.values().stream().filter(Entry::overtaken).forEach(e -> names.add(e.leaders.first()));
+        entries.values().stream().filter(Entry::isLeaderBehind).forEach(e -> names.add(e.leaders.first()));
         return names;
     }
 
@@ -86,25 +88,31 @@ final class StreamBook {
      * Replaces the replicas of those leaders with a later reading. A leader that is still behind then really lacks
      * messages.
      */
-    synchronized void renew(StreamBook later) {
-        later.entries.forEach((key, entry) ->
-                Optional.ofNullable(entries.get(key)).filter(Entry::overtaken).ifPresent(e -> e.renew(entry)));
+    synchronized void updateLeaders(StreamCollector later) {
+        later.entries.forEach((key, entry) -> Optional.ofNullable(entries.get(key))
+                .filter(Entry::isLeaderBehind)
+                .ifPresent(e -> e.updateLeader(entry)));
     }
 
     /** Returns all streams, including those that the meta leader lists although no server reports a replica. */
-    synchronized List<StreamState> states(Listed listed) {
+    synchronized List<StreamState> toStates(StreamListing listed) {
         var states = new ArrayList<StreamState>();
         entries.forEach((key, entry) -> {
             List<StreamState.Origin> origins = entry.origins.stream()
                     .map(o -> correctLag(key.account(), entry, o))
                     .toList();
-            states.add(entry.state(key.account(), key.stream(), listed, origins));
+            states.add(entry.toState(key.account(), key.stream(), listed, origins));
         });
-        listed.all()
+        listed.streams()
                 .forEach((account, names) -> names.stream()
                         .filter(n -> !entries.containsKey(new Key(account, n)))
                         .map(n -> new StreamState(
-                                account, n, StreamConfig.UNKNOWN, List.of(), List.of(), listed.unseen(account, n)))
+                                account,
+                                n,
+                                StreamConfig.UNKNOWN,
+                                List.of(),
+                                List.of(),
+                                listed.stateWithoutReplicas(account, n)))
                         .forEach(states::add));
         return states;
     }
@@ -115,12 +123,12 @@ final class StreamBook {
      */
     private StreamState.Origin correctLag(String account, Entry entry, StreamState.Origin origin) {
         Optional<StreamState.Copy> originReplica = Optional.ofNullable(entries.get(new Key(account, origin.name())))
-                .flatMap(Entry::led);
-        Optional<StreamState.Copy> ownReplica = entry.led();
+                .flatMap(Entry::leaderReplica);
+        Optional<StreamState.Copy> ownReplica = entry.leaderReplica();
         if (originReplica.isEmpty() || ownReplica.isEmpty()) {
             return origin;
         }
-        long expected = expectedLastSequence(entry.told.config().parsed(), origin.name(), originReplica.get());
+        long expected = expectedLastSequence(entry.bestReport.config().parsed(), origin.name(), originReplica.get());
         long lag = expected - ownReplica.get().lastSequence();
         if (lag <= expected / 100) {
             return origin;
@@ -165,72 +173,75 @@ final class StreamBook {
     /** The merged reports about one stream. */
     private static final class Entry {
         private final SortedSet<ServerName> leaders = new TreeSet<>();
-        private final List<StreamState.Copy> copies = new ArrayList<>();
+        private final List<StreamState.Copy> replicas = new ArrayList<>();
         private final TreeMap<String, ConsumerReport> consumers = new TreeMap<>();
-        private StreamReport told;
+        private StreamReport bestReport;
         private List<StreamState.Origin> origins = List.of();
-        private @Nullable String changing;
+        private @Nullable String pendingChange;
 
         Entry(StreamReport first) {
-            told = first;
+            bestReport = first;
         }
 
         void add(StreamReport report) {
-            if (!copies.contains(report.copy())) {
-                copies.add(report.copy());
+            if (!replicas.contains(report.replica())) {
+                replicas.add(report.replica());
             }
-            if (report.leads()) {
+            if (report.isLeader()) {
                 leaders.add(report.server());
                 origins = report.origins();
-                changing = report.changing();
+                pendingChange = report.pendingChange();
             }
-            told = STREAM.apply(told, report);
-            report.consumers().forEach(c -> consumers.merge(c.state().name(), c, CONSUMER));
+            bestReport = PICK_STREAM_REPORT.apply(bestReport, report);
+            report.consumers().forEach(c -> consumers.merge(c.state().name(), c, PICK_CONSUMER_REPORT));
         }
 
         /** Returns the leader's replica, if exactly one server claims to be the leader. */
-        Optional<StreamState.Copy> led() {
+        Optional<StreamState.Copy> leaderReplica() {
             return leaders.size() == 1
-                    ? copies.stream()
+                    ? replicas.stream()
                             .filter(c -> c.server().equals(leaders.first()))
                             .findFirst()
                     : Optional.empty();
         }
 
         boolean containsSecret() {
-            return JsonRedaction.containsSecret(told.config().json())
+            return JsonRedaction.containsSecret(bestReport.config().json())
                     || consumers.values().stream()
                             .anyMatch(
                                     c -> JsonRedaction.containsSecret(c.state().json()));
         }
 
-        boolean overtaken() {
-            return led().filter(l -> copies.stream().anyMatch(c -> c.lastSequence() > l.lastSequence()))
+        boolean isLeaderBehind() {
+            return leaderReplica()
+                    .filter(l -> replicas.stream().anyMatch(c -> c.lastSequence() > l.lastSequence()))
                     .isPresent();
         }
 
-        void renew(Entry later) {
-            later.copies.stream()
+        void updateLeader(Entry later) {
+            later.replicas.stream()
                     .filter(c -> c.server().equals(leaders.first()))
-                    .forEach(c -> copies.replaceAll(old -> old.server().equals(c.server()) ? c : old));
+                    .forEach(c -> replicas.replaceAll(old -> old.server().equals(c.server()) ? c : old));
         }
 
-        StreamState state(String account, String name, Listed listed, List<StreamState.Origin> from) {
+        StreamState toState(
+                String account, String name, StreamListing listed, List<StreamState.Origin> reportedOrigins) {
             ServerName leader = leaders.size() == 1 ? leaders.first() : null;
-            Stream<ConsumerState> unseen = listed.unseen(account, name, consumers).stream();
-            List<ConsumerState> all = Stream.concat(consumers.values().stream().map(ConsumerReport::state), unseen)
+            Stream<ConsumerState> unobserved = listed.unobservedConsumers(account, name, consumers).stream();
+            List<ConsumerState> all = Stream.concat(consumers.values().stream().map(ConsumerReport::state), unobserved)
                     .toList();
-            List<StreamState.Origin> copied = leader == null ? List.of() : from;
-            var now = new StreamState.Now(listed.lists(account, name), leader, copies, null, copied, changing);
-            return new StreamState(account, name, told.config(), told.members(), all, now);
+            List<StreamState.Origin> leaderOrigins = leader == null ? List.of() : reportedOrigins;
+            var now = new StreamState.Now(
+                    listed.isListed(account, name), leader, replicas, null, leaderOrigins, pendingChange);
+            return new StreamState(account, name, bestReport.config(), bestReport.members(), all, now);
         }
     }
 
     /** Returns a function that picks the more authoritative of two reports about a Raft group. */
-    private static <T> BinaryOperator<T> believed(
-            Predicate<T> leads, Function<T, List<Member>> members, Function<T, ServerName> server) {
-        return BinaryOperator.minBy(Comparator.comparing((T r) -> !leads.test(r))
-                .thenComparing(r -> leads.test(r) ? 0 : -members.apply(r).size())
+    private static <T> BinaryOperator<T> moreAuthoritative(
+            Predicate<T> isLeader, Function<T, List<Member>> members, Function<T, ServerName> server) {
+        return BinaryOperator.minBy(Comparator.comparing((T r) -> !isLeader.test(r))
+                .thenComparing(r -> isLeader.test(r) ? 0 : -members.apply(r).size())
                 .thenComparing(server));
     }
 }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param key null for a bearer token, which signs nothing
  * @param jwt null for a user that the server knows by its public key
  */
-record KeyLogin(@Nullable NKey key, @Nullable String jwt) implements AuthHandler {
-    static NKey key(String seed) throws CredentialsException {
+record NkeyAuthHandler(@Nullable NKey key, @Nullable String jwt) implements AuthHandler {
+    static NKey parseSeed(String seed) throws CredentialsException {
         try {
             return NKey.fromSeed(seed.strip().toCharArray());
         } catch (IllegalArgumentException e) {

@@ -13,50 +13,51 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the meta leader lists, for the accounts that could be queried.
  *
- * @param all stream names by account
+ * @param streams stream names by account
  * @param consumers consumer names by account and stream; only for streams with an unreachable member
- * @param refused why servers do not serve a stream that they have, by account and stream
+ * @param offlineReasons why servers do not serve a stream that they have, by account and stream
  */
-record Listed(
-        SortedMap<String, SortedSet<String>> all,
+record StreamListing(
+        SortedMap<String, SortedSet<String>> streams,
         SortedMap<String, SortedMap<String, SortedSet<String>>> consumers,
-        SortedMap<String, SortedMap<String, String>> refused) {
-    static final Listed NOTHING = new Listed(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        SortedMap<String, SortedMap<String, String>> offlineReasons) {
+    static final StreamListing EMPTY = new StreamListing(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
     /** Returns whether a listed stream has no replica in the given reading. */
-    boolean beyond(StreamBook book) {
-        return all.entrySet().stream().anyMatch(e -> !book.streams(e.getKey()).containsAll(e.getValue()));
+    boolean hasStreamsMissingFrom(StreamCollector replicas) {
+        return streams.entrySet().stream()
+                .anyMatch(e -> !replicas.streamNames(e.getKey()).containsAll(e.getValue()));
     }
 
     /** Returns this listing without the streams of the given reading. */
-    Listed without(StreamBook others) {
-        var left = new TreeMap<String, SortedSet<String>>();
-        all.forEach((account, names) -> {
+    StreamListing without(StreamCollector others) {
+        var remaining = new TreeMap<String, SortedSet<String>>();
+        streams.forEach((account, names) -> {
             var own = new TreeSet<>(names);
-            own.removeAll(others.streams(account));
-            left.put(account, own);
+            own.removeAll(others.streamNames(account));
+            remaining.put(account, own);
         });
-        return new Listed(left, consumers, refused);
+        return new StreamListing(remaining, consumers, offlineReasons);
     }
 
     /** Returns the state of a listed stream for which no server reports a replica. */
-    StreamState.Now unseen(String account, String stream) {
-        String reason = refused.getOrDefault(account, new TreeMap<>()).get(stream);
+    StreamState.Now stateWithoutReplicas(String account, String stream) {
+        String reason = offlineReasons.getOrDefault(account, new TreeMap<>()).get(stream);
         return new StreamState.Now(/* listed= */ true, null, List.of(), reason, List.of());
     }
 
     /** Returns the listed consumers of a stream that are not among the observed ones. */
-    List<ConsumerState> unseen(String account, String stream, Map<String, ?> seen) {
+    List<ConsumerState> unobservedConsumers(String account, String stream, Map<String, ?> observed) {
         return consumers.getOrDefault(account, new TreeMap<>()).getOrDefault(stream, new TreeSet<>()).stream()
-                .filter(name -> !seen.containsKey(name))
-                .map(ConsumerState::unseen)
+                .filter(name -> !observed.containsKey(name))
+                .map(ConsumerState::listedOnly)
                 .toList();
     }
 
     /** Returns whether the meta leader lists a stream; null if its account could not be queried. */
     @Nullable
-    Boolean lists(String account, String stream) {
-        SortedSet<String> names = all.get(account);
+    Boolean isListed(String account, String stream) {
+        SortedSet<String> names = streams.get(account);
         return names == null ? null : names.contains(stream);
     }
 }

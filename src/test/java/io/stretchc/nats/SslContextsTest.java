@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Performs handshakes on the loopback interface, with files that openssl created. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
-class TlsSettingsTest {
+class SslContextsTest {
     @TempDir
     private static Path directory = Path.of("");
 
@@ -39,7 +39,7 @@ class TlsSettingsTest {
     }
 
     @Test
-    void bothSidesShowTheirCertificates() throws Exception {
+    void mutualTlsHandshakePresentsBothCertificates() throws Exception {
         TlsFiles server = files("client.crt", "server.crt", "server.key");
         TlsFiles client = files("server.crt", "client.crt", "client.key");
 
@@ -55,7 +55,7 @@ class TlsSettingsTest {
     }
 
     @Test
-    void withoutACertificateNoneIsShown() throws Exception {
+    void handshakeFailsWithoutARequiredClientCertificate() throws Exception {
         TlsFiles server = files("client.crt", "server.crt", "server.key");
 
         assertThatThrownBy(() -> handshake(server, files("server.crt", null, null)))
@@ -63,38 +63,38 @@ class TlsSettingsTest {
     }
 
     @Test
-    void aKeyAndItsCertificateGoTogether() {
-        assertThatThrownBy(() -> TlsSettings.context(files(null, "client.crt", null)))
+    void keyWithoutCertificateAndCertificateWithoutKeyAreRejected() {
+        assertThatThrownBy(() -> SslContexts.create(files(null, "client.crt", null)))
                 .isInstanceOf(CredentialsException.class);
-        assertThatThrownBy(() -> TlsSettings.context(files(null, null, "client.key")))
+        assertThatThrownBy(() -> SslContexts.create(files(null, null, "client.key")))
                 .isInstanceOf(CredentialsException.class);
     }
 
     @Test
-    void aFileThatCannotBeUsedIsNamedAndNotShown() throws Exception {
+    void invalidPemFileIsRejectedWithItsPathButNotItsContent() throws Exception {
         String begin = Files.readString(directory.resolve("client.key"))
                 .lines()
                 .skip(1)
                 .findFirst()
                 .orElseThrow();
 
-        assertFault(files("client.key", null, null), "client.key", begin);
-        assertFault(files(null, "client.key", "client.key"), "client.key", begin);
-        assertFault(files(null, "client.crt", "client.crt"), "client.crt", begin);
-        assertFault(files(null, "client.crt", "missing"), "missing", begin);
-        assertFault(files(null, "client.crt", "encrypted.key"), "encrypted.key", begin);
+        assertRejected(files("client.key", null, null), "client.key", begin);
+        assertRejected(files(null, "client.key", "client.key"), "client.key", begin);
+        assertRejected(files(null, "client.crt", "client.crt"), "client.crt", begin);
+        assertRejected(files(null, "client.crt", "missing"), "missing", begin);
+        assertRejected(files(null, "client.crt", "encrypted.key"), "encrypted.key", begin);
     }
 
     @Test
-    void anEncryptedKeyIsToldAsSuch() {
-        assertThatThrownBy(() -> TlsSettings.context(files(null, "client.crt", "encrypted.key")))
+    void encryptedKeyIsReportedAsEncrypted() {
+        assertThatThrownBy(() -> SslContexts.create(files(null, "client.crt", "encrypted.key")))
                 .isInstanceOf(CredentialsException.class)
                 .message()
                 .contains("is encrypted");
     }
 
-    private static void assertFault(TlsFiles files, String name, String secret) {
-        assertThatThrownBy(() -> TlsSettings.context(files))
+    private static void assertRejected(TlsFiles files, String name, String secret) {
+        assertThatThrownBy(() -> SslContexts.create(files))
                 .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining(directory.resolve(name).toString())
                 .message()
@@ -111,27 +111,27 @@ class TlsSettingsTest {
 
     /** Returns the subjects of the certificates that the server and the client received. */
     private static String handshake(TlsFiles serverFiles, TlsFiles clientFiles) throws Exception {
-        try (var server = (SSLServerSocket) TlsSettings.context(serverFiles)
+        try (var server = (SSLServerSocket) SslContexts.create(serverFiles)
                 .getServerSocketFactory()
                 .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server.setNeedClientAuth(true);
-            var came = CompletableFuture.supplyAsync(() -> {
-                try (var guest = (SSLSocket) server.accept()) {
-                    String name = name(guest);
-                    guest.getOutputStream().write(1);
+            var clientSubject = CompletableFuture.supplyAsync(() -> {
+                try (var accepted = (SSLSocket) server.accept()) {
+                    String name = name(accepted);
+                    accepted.getOutputStream().write(1);
                     return name;
                 } catch (IOException e) {
                     throw new java.io.UncheckedIOException(e);
                 }
             });
-            try (var client = (SSLSocket) TlsSettings.context(clientFiles)
+            try (var client = (SSLSocket) SslContexts.create(clientFiles)
                     .getSocketFactory()
                     .createSocket(InetAddress.getLoopbackAddress(), server.getLocalPort())) {
-                String at = name(client);
+                String serverSubject = name(client);
                 if (client.getInputStream().read() < 0) {
                     throw new IOException("closed");
                 }
-                return came.get() + " at " + at;
+                return clientSubject.get() + " at " + serverSubject;
             } catch (ExecutionException e) {
                 throw new IOException(e.getCause());
             }

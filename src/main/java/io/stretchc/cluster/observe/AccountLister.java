@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Asks the meta leader, over account connections, which streams and consumers exist. Only the meta leader knows those
  * that have no replica on a reachable server.
  */
-final class AccountLists {
+final class AccountLister {
     /** High enough to ask about thousands of streams within seconds, however far away the meta leader is. */
     private static final int PARALLEL_REQUESTS = 32;
 
@@ -40,19 +40,19 @@ final class AccountLists {
      *
      * @param hasMetaLeader without a meta leader there are no replies, and waiting for them would prolong the outage
      */
-    AccountLists(SortedMap<String, ClusterQuery> accounts, Timeouts timeouts, boolean hasMetaLeader) {
+    AccountLister(SortedMap<String, ClusterQuery> accounts, Timeouts timeouts, boolean hasMetaLeader) {
         this.accounts = accounts;
-        this.requestTimeout = hasMetaLeader ? timeouts.answer() : Timeouts.min(timeouts.answer(), SHORT_TIMEOUT);
-        this.batchTimeout = timeouts.server();
+        this.requestTimeout = hasMetaLeader ? timeouts.request() : Timeouts.min(timeouts.request(), SHORT_TIMEOUT);
+        this.batchTimeout = timeouts.perServer();
     }
 
     /** Reads the replicas of all servers again. */
     interface ReplicaSource {
-        StreamBook read() throws QueryFault;
+        StreamCollector read() throws QueryFault;
     }
 
     /** Replicas and listings that were read close enough in time to be compared. */
-    record Result(StreamBook replicas, Listed listed) {}
+    record Result(StreamCollector replicas, StreamListing listed) {}
 
     /**
      * Lists the streams of all accounts. Streams can be created and deleted meanwhile, so if the listings and the replicas
@@ -61,12 +61,15 @@ final class AccountLists {
      * @param respondingPeers the peer ids of the servers that responded; null to skip the requests for single streams
      */
     Result read(
-            StreamBook firstReading, @Nullable Set<String> respondingPeers, Collection<Gap> gaps, ReplicaSource source)
+            StreamCollector firstReading,
+            @Nullable Set<String> respondingPeers,
+            Collection<Gap> gaps,
+            ReplicaSource source)
             throws QueryFault {
-        StreamBook replicas = firstReading;
+        StreamCollector replicas = firstReading;
         var listingGaps = new ArrayList<Gap>();
         SortedMap<String, SortedSet<String>> streams = listStreams(listingGaps);
-        if (streams.entrySet().stream().anyMatch(e -> !e.getValue().equals(firstReading.streams(e.getKey())))) {
+        if (streams.entrySet().stream().anyMatch(e -> !e.getValue().equals(firstReading.streamNames(e.getKey())))) {
             replicas = source.read();
             listingGaps.clear();
             SortedMap<String, SortedSet<String>> earlierStreams = streams;
@@ -86,13 +89,15 @@ final class AccountLists {
         var offlineReasons = new TreeMap<String, SortedMap<String, String>>();
         if (respondingPeers != null) {
             for (String account : streams.keySet()) {
-                consumers.put(account, listConsumers(account, replicas.streamsBeyond(account, respondingPeers), gaps));
+                consumers.put(
+                        account,
+                        listConsumers(account, replicas.streamsWithOtherMembers(account, respondingPeers), gaps));
                 var withoutReplica = new TreeSet<>(streams.get(account));
-                withoutReplica.removeAll(replicas.streams(account));
+                withoutReplica.removeAll(replicas.streamNames(account));
                 offlineReasons.put(account, findOfflineReasons(account, List.copyOf(withoutReplica)));
             }
         }
-        return new Result(replicas, new Listed(streams, consumers, offlineReasons));
+        return new Result(replicas, new StreamListing(streams, consumers, offlineReasons));
     }
 
     /**
@@ -102,9 +107,9 @@ final class AccountLists {
     private static void reconcile(
             SortedMap<String, SortedSet<String>> earlier,
             SortedMap<String, SortedSet<String>> later,
-            StreamBook replicas) {
+            StreamCollector replicas) {
         later.forEach((account, names) -> {
-            SortedSet<String> withReplica = replicas.streams(account);
+            SortedSet<String> withReplica = replicas.streamNames(account);
             SortedSet<String> listedEarlier = earlier.getOrDefault(account, names);
             names.removeIf(name -> !withReplica.contains(name) && !listedEarlier.contains(name));
             names.addAll(listedEarlier.stream().filter(withReplica::contains).toList());
@@ -145,7 +150,7 @@ final class AccountLists {
         for (int batch = 0; batch * PARALLEL_REQUESTS < streams.size() && batch <= reasons.size(); batch++) {
             int from = batch * PARALLEL_REQUESTS;
             List<String> names = streams.subList(from, Math.min(streams.size(), from + PARALLEL_REQUESTS));
-            reasons.putAll(requestForEach(account, names, AccountLists::requestOfflineReason));
+            reasons.putAll(requestForEach(account, names, AccountLister::requestOfflineReason));
             reasons.values().removeIf(String::isEmpty);
         }
         return reasons;

@@ -14,53 +14,53 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the errors of a connection, which the library would otherwise write to the terminal. */
-final class Watch implements ErrorListener {
+final class ConnectionErrorListener implements ErrorListener {
     private static final int MAX_EXCEPTIONS = 20;
     /** Completes with the connection, or with the reason why there is none. */
     final CompletableFuture<Connection> outcome = new CompletableFuture<>();
 
-    private final List<Exception> seen = new ArrayList<>();
-    private String words = "";
-    private boolean timedOut;
+    private final List<Exception> exceptions = new ArrayList<>();
+    private String lastError = "";
+    private boolean hasTimedOut;
 
     @Override
     public synchronized void errorOccurred(Connection connection, String error) {
-        words = error;
-        timedOut |= error.toLowerCase(Locale.ROOT).contains("authentication timeout");
-        if (refused()) {
+        lastError = error;
+        hasTimedOut |= error.toLowerCase(Locale.ROOT).contains("authentication timeout");
+        if (isRejected()) {
             outcome.completeExceptionally(new IOException("refused"));
         }
     }
 
     @Override
     public synchronized void exceptionOccurred(Connection connection, Exception e) {
-        if (seen.size() < MAX_EXCEPTIONS) {
-            seen.add(e);
+        if (exceptions.size() < MAX_EXCEPTIONS) {
+            exceptions.add(e);
         }
     }
 
-    synchronized boolean refused() {
-        return refuses(words);
+    synchronized boolean isRejected() {
+        return isRejection(lastError);
     }
 
     /** Returns whether a server stopped waiting for the credentials. An authorization violation may follow that. */
-    synchronized boolean timedOut() {
-        return timedOut;
+    synchronized boolean hasTimedOut() {
+        return hasTimedOut;
     }
 
     /** Returns whether a server's {@code -ERR} rejects the credentials. "Authentication Timeout" does not. */
-    static boolean refuses(String error) {
+    static boolean isRejection(String error) {
         String text = error.toLowerCase(Locale.ROOT);
         return text.contains("authorization violation")
                 || (text.contains("authentication") && !text.contains("timeout"));
     }
 
-    synchronized String lastWords() {
-        return words.isEmpty() ? "" : " (the server says: " + Messages.plain(words) + ")";
+    synchronized String describeLastError() {
+        return lastError.isEmpty() ? "" : " (the server says: " + Messages.plain(lastError) + ")";
     }
 
-    synchronized @Nullable SSLException tls(@Nullable Throwable cause) {
-        return Stream.concat(seen.stream(), Stream.ofNullable(cause))
+    synchronized @Nullable SSLException findTlsFailure(@Nullable Throwable cause) {
+        return Stream.concat(exceptions.stream(), Stream.ofNullable(cause))
                 .flatMap(t -> Stream.iterate(t, Objects::nonNull, Throwable::getCause))
                 .filter(SSLException.class::isInstance)
                 .map(SSLException.class::cast)

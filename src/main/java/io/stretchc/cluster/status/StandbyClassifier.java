@@ -14,16 +14,16 @@ import java.util.Optional;
  * Distinguishes standby servers from regular ones by name and tags. It also recognises the arbiters and stand-ins that
  * a failover derived, which the topology does not declare.
  */
-record Standbys(ClusterModel cluster) {
+record StandbyClassifier(ClusterModel cluster) {
     /** Finds the regular server or replacement with the given name. */
-    Optional<ServerModel> regular(ServerName name) {
+    Optional<ServerModel> findRegular(ServerName name) {
         return cluster.all()
                 .filter(s -> !s.role().votesOnly() && s.name().equals(name))
                 .findFirst();
     }
 
     boolean isStandIn(ServerName name, List<String> tags) {
-        return regular(name)
+        return findRegular(name)
                 .filter(original -> isDeclaredStandIn(original, tags) || isDerivedStandIn(original, tags))
                 .isPresent();
     }
@@ -33,7 +33,7 @@ record Standbys(ClusterModel cluster) {
     }
 
     boolean isArbiter(ServerName name, List<String> tags) {
-        return regular(name).isEmpty() && tags.contains(Tag.NO_STREAMS);
+        return findRegular(name).isEmpty() && tags.contains(Tag.NO_STREAMS);
     }
 
     boolean isArbiter(ServerState server) {

@@ -12,25 +12,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads a {@code stream_detail} of JSZ. */
-final class StreamDetailReader {
-    private StreamDetailReader() {}
+final class StreamDetailParser {
+    private StreamDetailParser() {}
 
-    static StreamReport read(ServerName server, String account, JsonNode stream) {
-        StreamConfig config = config(stream.path("config"));
+    static StreamReport parse(ServerName server, String account, JsonNode stream) {
+        StreamConfig config = parseConfig(stream.path("config"));
         JsonNode state = stream.path("state");
         long first = state.path("first_seq").asLong();
         long last = state.path("last_seq").asLong();
-        var copy = new StreamState.Copy(
+        var replica = new StreamState.Copy(
                 server, state.path("messages").asLong(), state.path("bytes").asLong(), first, last);
         var consumers = new ArrayList<StreamReport.ConsumerReport>();
-        stream.path("consumer_detail").forEach(c -> consumers.add(consumer(server, c, config.replicas())));
+        stream.path("consumer_detail").forEach(c -> consumers.add(parseConsumer(server, c, config.replicas())));
         String name = stream.path("name").asText();
         JsonNode group = stream.path("cluster");
-        boolean leads = leads(group, server);
-        List<Member> members = members(group, server, config.replicas());
-        String changing =
+        boolean leads = isLeader(group, server);
+        List<Member> members = parseMembers(group, server, config.replicas());
+        String pendingChange =
                 group.path("desired").path("status").path("description").textValue();
-        return new StreamReport(account, name, leads, config, members, copy, consumers, origins(stream), changing);
+        return new StreamReport(
+                account, name, leads, config, members, replica, consumers, parseOrigins(stream), pendingChange);
     }
 
     /**
@@ -38,49 +39,49 @@ final class StreamDetailReader {
      * mirror that was scaled to one replica without a quorum reports no origin and copies nothing (2.10.27); its origin
      * is then taken from the configuration.
      */
-    private static List<StreamState.Origin> origins(JsonNode stream) {
+    private static List<StreamState.Origin> parseOrigins(JsonNode stream) {
         var all = new ArrayList<JsonNode>();
         JsonNode declared = stream.path("config").path("mirror");
         if (declared.isObject()) {
             all.add(stream.path("mirror").isObject() ? stream.path("mirror") : declared);
         }
         stream.path("sources").forEach(all::add);
-        return all.stream().map(StreamDetailReader::origin).toList();
+        return all.stream().map(StreamDetailParser::parseOrigin).toList();
     }
 
-    private static StreamState.Origin origin(JsonNode origin) {
-        long heard = origin.path("active").asLong(-1);
+    private static StreamState.Origin parseOrigin(JsonNode origin) {
+        long activeNanos = origin.path("active").asLong(-1);
         JsonNode error = origin.path("error");
         return new StreamState.Origin(
                 origin.path("name").asText(),
                 origin.path("lag").asLong(),
-                heard < 0 ? null : Duration.ofNanos(heard),
+                activeNanos < 0 ? null : Duration.ofNanos(activeNanos),
                 error.isObject() ? error.path("description").asText("an error") : null);
     }
 
-    private static StreamReport.ConsumerReport consumer(ServerName server, JsonNode consumer, int streamReplicas) {
+    private static StreamReport.ConsumerReport parseConsumer(ServerName server, JsonNode consumer, int streamReplicas) {
         JsonNode config = consumer.path("config");
         int replicas = config.path("num_replicas").asInt();
         JsonNode group = consumer.path("cluster");
         JsonNode delivered = consumer.path("delivered");
-        JsonNode floor = consumer.path("ack_floor");
-        var at = new ConsumerState.Now(
+        JsonNode ackFloor = consumer.path("ack_floor");
+        var position = new ConsumerState.Now(
                 server,
                 delivered.path("stream_seq").asLong(),
                 delivered.path("consumer_seq").asLong(),
-                floor.path("stream_seq").asLong(),
-                floor.path("consumer_seq").asLong(),
+                ackFloor.path("stream_seq").asLong(),
+                ackFloor.path("consumer_seq").asLong(),
                 consumer.path("num_pending").asLong(),
                 consumer.path("num_ack_pending").asLong());
         String name = consumer.path("name").asText();
         boolean durable = config.path("durable_name").isTextual();
-        List<Member> members = members(group, server, replicas == 0 ? streamReplicas : replicas);
-        ConsumerState.Now now = leads(group, server) ? at : null;
+        List<Member> members = parseMembers(group, server, replicas == 0 ? streamReplicas : replicas);
+        ConsumerState.Now now = isLeader(group, server) ? position : null;
         var state = new ConsumerState(name, durable, replicas, CanonicalJson.of(config), members, now);
-        return new StreamReport.ConsumerReport(state, at);
+        return new StreamReport.ConsumerReport(state, position);
     }
 
-    private static StreamConfig config(JsonNode config) {
+    private static StreamConfig parseConfig(JsonNode config) {
         JsonNode placement = config.path("placement");
         String cluster = placement.path("cluster").asText("");
         return new StreamConfig(
@@ -94,13 +95,13 @@ final class StreamDetailReader {
     }
 
     /** Returns whether the server leads the group. A standalone server reports no groups and leads all its streams. */
-    private static boolean leads(JsonNode group, ServerName server) {
-        return group.isMissingNode() || server.equals(GroupReader.leader(group));
+    private static boolean isLeader(JsonNode group, ServerName server) {
+        return group.isMissingNode() || server.equals(RaftGroupParser.parseLeader(group));
     }
 
-    private static List<Member> members(JsonNode group, ServerName server, int replicas) {
+    private static List<Member> parseMembers(JsonNode group, ServerName server, int replicas) {
         return group.isMissingNode()
                 ? List.of(new Member(server, server.peerId(), Member.Now.withoutLag(/* current= */ true)))
-                : GroupReader.members(group, server, replicas);
+                : RaftGroupParser.parseMembers(group, server, replicas);
     }
 }

@@ -14,16 +14,16 @@ import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Probes a follower {@code b} that its leader {@code a} never reports as current. */
-final class LaterLookTest {
+final class CatchUpProbeTest {
     /**
      * Two servers whose positions depend on the number of the observation.
      *
      * @param leader the leader's position, used for the stream, its consumer and the meta group
      * @param replica the follower's position; negative if it does not respond
      */
-    private record World(IntUnaryOperator leader, IntUnaryOperator replica, Map<String, AtomicInteger> asked)
+    private record FakeServers(IntUnaryOperator leader, IntUnaryOperator replica, Map<String, AtomicInteger> asked)
             implements Snapshots.Answers {
-        World(IntUnaryOperator leader, IntUnaryOperator replica) {
+        FakeServers(IntUnaryOperator leader, IntUnaryOperator replica) {
             this(leader, replica, new ConcurrentHashMap<>());
         }
 
@@ -39,17 +39,17 @@ final class LaterLookTest {
 
         @Override
         public String answer(String id, String what, String payload) {
-            int look =
+            int round =
                     asked.computeIfAbsent(id + what, k -> new AtomicInteger()).getAndIncrement();
-            int first = leader.applyAsInt(look);
-            int at = id.equals("Na") ? first : replica.applyAsInt(look);
+            int first = leader.applyAsInt(round);
+            int at = id.equals("Na") ? first : replica.applyAsInt(round);
             if (at < 0) {
                 return "";
             }
             String name = id.substring(1);
             String group = "{\"leader\":\"a\",\"cluster_size\":2,\"replicas\":[{\"name\":\""
                     + (name.equals("a") ? "b" : "a") + "\",\"current\":false,\"lag\":3}]}";
-            String place = "{\"consumer_seq\":" + at + ",\"stream_seq\":" + at + "}";
+            String position = "{\"consumer_seq\":" + at + ",\"stream_seq\":" + at + "}";
             return switch (what) {
                 case "JSZ" ->
                     "{\"server\":" + server(name) + ",\"data\":{\"accounts\":1,\"meta_cluster\":" + group
@@ -57,11 +57,13 @@ final class LaterLookTest {
                             + group
                             + ",\"config\":{\"num_replicas\":2},\"state\":{\"messages\":" + at + ",\"last_seq\":" + at
                             + "},\"consumer_detail\":[{\"name\":\"c\",\"cluster\":" + group
-                            + ",\"config\":{\"durable_name\":\"c\"},\"delivered\":" + place + ",\"ack_floor\":" + place
+                            + ",\"config\":{\"durable_name\":\"c\"},\"delivered\":" + position + ",\"ack_floor\":"
+                            + position
                             + "}]}]}]}}";
                 case "RAFTZ" ->
                     "{\"data\":{\"SYS\":{\"_meta_\":{\"committed\":" + first + ",\"peers\":{\""
-                            + new ServerName("b").peerId() + "\":{\"last_replicated_index\":" + replica.applyAsInt(look)
+                            + new ServerName("b").peerId() + "\":{\"last_replicated_index\":"
+                            + replica.applyAsInt(round)
                             + "}}}}}}";
                 default -> "";
             };
@@ -70,15 +72,15 @@ final class LaterLookTest {
 
     /** Returns whether the replica keeps up with the stream, with its consumer, and with the meta group. */
     private static List<Boolean> keepsUp(IntUnaryOperator leader, IntUnaryOperator replica) throws QueryFault {
-        ClusterSnapshot seen = Snapshots.of(new World(leader, replica));
-        StreamState stream = seen.streams().get(0);
+        ClusterSnapshot snapshot = Snapshots.of(new FakeServers(leader, replica));
+        StreamState stream = snapshot.streams().get(0);
         return List.of(
-                of(stream.members()),
-                of(stream.consumers().get(0).members()),
-                of(seen.meta().members()));
+                followerKeepsUp(stream.members()),
+                followerKeepsUp(stream.consumers().get(0).members()),
+                followerKeepsUp(snapshot.meta().members()));
     }
 
-    private static boolean of(List<Member> members) {
+    private static boolean followerKeepsUp(List<Member> members) {
         return members.stream()
                 .filter(m -> m.is(new ServerName("b")))
                 .findFirst()
@@ -88,27 +90,30 @@ final class LaterLookTest {
 
     @Test
     void aReplicaThatIsAlwaysSomeEntriesBehindKeepsUp() throws QueryFault {
-        assertThat(keepsUp(look -> 1000 + 20 * look, look -> 997 + 20 * look)).containsOnly(true);
+        assertThat(keepsUp(round -> 1000 + 20 * round, round -> 997 + 20 * round))
+                .containsOnly(true);
     }
 
     @Test
-    void aReplicaThatFallsFurtherBehindDoesNot() throws QueryFault {
-        assertThat(keepsUp(look -> 1000 + 20 * look, look -> 900 + 10 * look)).containsOnly(false);
+    void replicaThatFallsFurtherBehindDoesNotKeepUp() throws QueryFault {
+        assertThat(keepsUp(round -> 1000 + 20 * round, round -> 900 + 10 * round))
+                .containsOnly(false);
     }
 
     @Test
-    void aReplicaThatFillsFromNothingDoesNot() throws QueryFault {
-        assertThat(keepsUp(look -> 100_000 + 20 * look, look -> 10_000 * look)).containsOnly(false);
+    void replicaThatIsStillFillingDoesNotKeepUp() throws QueryFault {
+        assertThat(keepsUp(round -> 100_000 + 20 * round, round -> 10_000 * round))
+                .containsOnly(false);
     }
 
     @Test
-    void aReplicaThatStaysBehindAQuietLeaderDoesNot() throws QueryFault {
-        assertThat(keepsUp(look -> 1000, look -> 997)).containsOnly(false);
+    void replicaBehindAnIdleLeaderDoesNotKeepUp() throws QueryFault {
+        assertThat(keepsUp(round -> 1000, round -> 997)).containsOnly(false);
     }
 
     @Test
-    void aReplicaThatIsSilentAtTheLaterLookDoesNot() throws QueryFault {
-        assertThat(keepsUp(look -> 1000 + 20 * look, look -> look == 0 ? 997 : -1))
+    void replicaThatStopsRespondingDoesNotKeepUp() throws QueryFault {
+        assertThat(keepsUp(round -> 1000 + 20 * round, round -> round == 0 ? 997 : -1))
                 .containsOnly(false);
     }
 }

@@ -9,10 +9,10 @@ import io.stretchc.language.topology.ServerVersion;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class StandbysTest {
+class StandbyClassifierTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "tags: [rack:1],"})
-    void aDerivedStandInIsToldFromItsOriginalWhateverTagsThatHas(String tags) {
+    void derivedStandInIsDistinguishedFromItsOriginalWithAnyTags(String tags) {
         ResolvedTopology topology = Topologies.resolve("""
                 format: 1
                 cluster: { name: C, server_version: "2.12.15", unique_tag: "unique:" }
@@ -22,7 +22,7 @@ class StandbysTest {
                 accounts:
                   - { name: SYS, system: true, users: [{ user: admin, password: { env: PASSWORD } }] }
                 """.formatted(tags));
-        var standbys = new Standbys(topology.backbone());
+        var standbys = new StandbyClassifier(topology.backbone());
 
         assertThat(new DerivedStandbys(topology, new ServerVersion(2, 12, 15)).all())
                 .isNotEmpty()

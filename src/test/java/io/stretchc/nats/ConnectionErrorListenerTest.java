@@ -6,15 +6,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class WatchTest {
+final class ConnectionErrorListenerTest {
     @ParameterizedTest
     @ValueSource(strings = {"Authorization Violation", "User Authentication Expired"})
-    void aServerThatDoesNotTakeTheLoginRefusesIt(String error) {
-        assertThat(Watch.refuses(error)).isTrue();
+    void authorizationErrorsAreRejections(String error) {
+        assertThat(ConnectionErrorListener.isRejection(error)).isTrue();
     }
 
     @Test
-    void aServerThatGotTheLoginTooLateDoesNotRefuseIt() {
-        assertThat(Watch.refuses("Authentication Timeout")).isFalse();
+    void authenticationTimeoutIsNotARejection() {
+        assertThat(ConnectionErrorListener.isRejection("Authentication Timeout"))
+                .isFalse();
     }
 }

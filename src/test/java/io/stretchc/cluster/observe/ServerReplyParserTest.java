@@ -9,32 +9,33 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Parses server replies that are reduced to the fields that are read. */
-final class ServerAnswerTest {
+final class ServerReplyParserTest {
     @Test
-    void onlyAServerThatKnowsOfNoOtherIsAlone() {
-        assertThat(ServerAnswer.alone(answer("", 1, ""))).isTrue();
-        assertThat(ServerAnswer.alone(answer(",\"cluster\":\"C\"", 1, ""))).isFalse();
-        assertThat(ServerAnswer.alone(answer("", 2, ""))).isFalse();
-        assertThat(ServerAnswer.alone(answer("", 1, ",\"routes\":[{\"rid\":3}]")))
+    void serverIsStandaloneOnlyWithoutClusterRoutesGatewaysOrPeers() {
+        assertThat(ServerReplyParser.isStandalone(pingReply("", 1, ""))).isTrue();
+        assertThat(ServerReplyParser.isStandalone(pingReply(",\"cluster\":\"C\"", 1, "")))
                 .isFalse();
-        assertThat(ServerAnswer.alone(answer("", 1, ",\"gateways\":[{\"gwid\":3}]")))
+        assertThat(ServerReplyParser.isStandalone(pingReply("", 2, ""))).isFalse();
+        assertThat(ServerReplyParser.isStandalone(pingReply("", 1, ",\"routes\":[{\"rid\":3}]")))
                 .isFalse();
-        assertThat(ServerAnswer.alone("{\"server\":{\"name\":\"a\",\"id\":\"N1\"}}"))
+        assertThat(ServerReplyParser.isStandalone(pingReply("", 1, ",\"gateways\":[{\"gwid\":3}]")))
                 .isFalse();
-        assertThat(ServerAnswer.alone("no answer of a server")).isFalse();
+        assertThat(ServerReplyParser.isStandalone("{\"server\":{\"name\":\"a\",\"id\":\"N1\"}}"))
+                .isFalse();
+        assertThat(ServerReplyParser.isStandalone("no answer of a server")).isFalse();
     }
 
     /** Servers have several routes to each other, of which some are new. */
     @Test
-    void theShortestTimeOfTheRoutesToAServerCounts() {
+    void roundTripIsTheShortestNonZeroTimeOfAllRoutes() {
         String routes = "[{\"remote_name\":\"b\",\"rtt\":\"1.5ms\"},{\"remote_name\":\"b\",\"rtt\":\"850µs\"},"
                 + "{\"remote_name\":\"b\",\"rtt\":\"0s\"},{\"remote_name\":\"c\"}]";
 
-        assertThat(ServerAnswer.trips(JsonText.tree(routes)))
+        assertThat(ServerReplyParser.parseRoundTrips(JsonText.tree(routes)))
                 .containsExactly(new ServerState.Trip(new ServerName("b"), Duration.ofNanos(850_000)));
     }
 
-    private static String answer(String cluster, int known, String more) {
+    private static String pingReply(String cluster, int known, String more) {
         return "{\"server\":{\"name\":\"a\",\"id\":\"N1\",\"ver\":\"2.15.1\"" + cluster
                 + "},\"statsz\":{\"active_servers\":" + known + more + "}}";
     }

@@ -8,4 +8,4 @@ import io.stretchc.cluster.snapshot.ServerState;
  *
  * @param meta the {@code meta_cluster} of its JSZ reply; a missing node if there was none
  */
-record Seen(ServerState state, JsonNode meta) {}
+record ServerReport(ServerState state, JsonNode meta) {}

@@ -21,60 +21,61 @@ import org.jspecify.annotations.Nullable;
  * their state. Followers of streams list them too, and on 2.15 so do followers of the meta group, but only the names
  * are meaningful. Up to 2.14, only RAFTZ shows the members of a meta group without a leader.
  */
-final class GroupReader {
+final class RaftGroupParser {
     /** The text that nats-server (2.10 to 2.15) shows instead of a name if it only knows the peer id. */
-    private static final Pattern UNKNOWN = Pattern.compile("Server name unknown at this time \\(peerID: (.*)\\)");
+    private static final Pattern UNKNOWN_NAME = Pattern.compile("Server name unknown at this time \\(peerID: (.*)\\)");
 
-    private GroupReader() {}
+    private RaftGroupParser() {}
 
     /**
      * Assembles the meta group of one JetStream domain. Gateways join several clusters into one meta group, while leaf
      * nodes with their own domain have a separate one.
      */
-    static MetaGroup meta(List<Seen> seen, @Nullable String domain) {
-        List<Seen> ours = seen.stream()
+    static MetaGroup assembleMetaGroup(List<ServerReport> reports, @Nullable String domain) {
+        List<ServerReport> inDomain = reports.stream()
                 .filter(s ->
                         !s.meta().isMissingNode() && Objects.equals(s.state().domain(), domain))
                 .sorted(Comparator.comparing(s -> s.state().name()))
                 .toList();
-        List<Seen> leading =
-                ours.stream().filter(s -> s.state().namesItselfLeader()).toList();
+        List<ServerReport> claimants =
+                inDomain.stream().filter(s -> s.state().namesItselfLeader()).toList();
         List<ServerName> claims =
-                leading.stream().map(s -> s.state().name()).distinct().toList();
+                claimants.stream().map(s -> s.state().name()).distinct().toList();
         if (claims.size() == 1) {
-            Seen leader = leading.get(0);
-            return new MetaGroup(size(leader), members(leader), new MetaGroup.Now(claims.get(0), claims));
+            ServerReport leader = claimants.get(0);
+            return new MetaGroup(metaGroupSize(leader), metaMembers(leader), new MetaGroup.Now(claims.get(0), claims));
         }
-        List<Member> widest = ours.stream()
+        List<Member> longestList = inDomain.stream()
                 .filter(s -> !s.meta().path("replicas").isEmpty())
-                .map(GroupReader::members)
+                .map(RaftGroupParser::metaMembers)
                 .max(Comparator.comparingInt(List::size))
                 .orElse(List.of());
-        int size = ours.stream().mapToInt(GroupReader::size).max().orElse(0);
-        return new MetaGroup(size, widest, new MetaGroup.Now(null, claims));
+        int size =
+                inDomain.stream().mapToInt(RaftGroupParser::metaGroupSize).max().orElse(0);
+        return new MetaGroup(size, longestList, new MetaGroup.Now(null, claims));
     }
 
-    private static int size(Seen seen) {
-        return seen.meta().path("cluster_size").asInt();
+    private static int metaGroupSize(ServerReport report) {
+        return report.meta().path("cluster_size").asInt();
     }
 
-    private static List<Member> members(Seen seen) {
-        return members(seen.meta(), seen.state().name(), size(seen));
+    private static List<Member> metaMembers(ServerReport report) {
+        return parseMembers(report.meta(), report.state().name(), metaGroupSize(report));
     }
 
-    static ServerState.MetaView view(JsonNode meta, ServerState.@Nullable MetaLog log) {
+    static ServerState.MetaView parseMetaView(JsonNode meta, ServerState.@Nullable MetaLog log) {
         int size = meta.path("cluster_size").asInt();
         int needed = meta.path("quorum_needed").asInt();
         return new ServerState.MetaView(
-                leader(meta), size, needed, meta.path("rescue").asBoolean(), log);
+                parseLeader(meta), size, needed, meta.path("rescue").asBoolean(), log);
     }
 
     /** Adds the peers from RAFTZ to the {@code meta_cluster} of a JSZ reply, if that lists none. */
-    static void complete(JsonNode meta, JsonNode group) {
-        if (meta instanceof ObjectNode shown
+    static void addPeersFromRaftz(JsonNode meta, JsonNode group) {
+        if (meta instanceof ObjectNode metaObject
                 && group.isObject()
                 && meta.path("replicas").isEmpty()) {
-            ArrayNode replicas = shown.putArray("replicas");
+            ArrayNode replicas = metaObject.putArray("replicas");
             group.path("peers")
                     .properties()
                     .forEach(p -> replicas.addObject()
@@ -84,7 +85,7 @@ final class GroupReader {
     }
 
     /** Returns the leader that the reporting server names, or null. */
-    static @Nullable ServerName leader(JsonNode group) {
+    static @Nullable ServerName parseLeader(JsonNode group) {
         String leader = group.path("leader").asText("");
         return leader.isEmpty() ? null : new ServerName(leader);
     }
@@ -94,34 +95,36 @@ final class GroupReader {
      *
      * @param size the configured number of members; a follower that lists this many others is not a member itself
      */
-    static List<Member> members(JsonNode group, ServerName self, int size) {
-        boolean leads = self.equals(leader(group));
+    static List<Member> parseMembers(JsonNode group, ServerName self, int size) {
+        boolean isLeader = self.equals(parseLeader(group));
         var members = new ArrayList<Member>();
         boolean listsSelf = false;
         for (JsonNode replica : group.path("replicas")) {
-            Member member = member(replica, leads);
+            Member member = parseMember(replica, isLeader);
             listsSelf |= member.peer().equals(self.peerId());
             members.add(member);
         }
-        if (!listsSelf && (leads || members.size() < size)) {
-            members.add(new Member(self, self.peerId(), Member.Now.withoutLag(leads)));
+        if (!listsSelf && (isLeader || members.size() < size)) {
+            members.add(new Member(self, self.peerId(), Member.Now.withoutLag(isLeader)));
         }
         return members;
     }
 
-    private static Member member(JsonNode replica, boolean believed) {
+    private static Member parseMember(JsonNode replica, boolean isReportedByLeader) {
         String name = replica.path("name").asText("");
-        Matcher unknown = UNKNOWN.matcher(name);
+        Matcher unknown = UNKNOWN_NAME.matcher(name);
         String peer = replica.path("peer").asText("");
         if (name.isEmpty() || unknown.matches()) {
-            return new Member(null, peer.isEmpty() ? unknown.group(1) : peer, now(replica, believed));
+            return new Member(
+                    null, peer.isEmpty() ? unknown.group(1) : peer, parseReplicationState(replica, isReportedByLeader));
         }
         var server = new ServerName(name);
-        return new Member(server, peer.isEmpty() ? server.peerId() : peer, now(replica, believed));
+        return new Member(
+                server, peer.isEmpty() ? server.peerId() : peer, parseReplicationState(replica, isReportedByLeader));
     }
 
-    private static Member.Now now(JsonNode replica, boolean believed) {
-        if (!believed) {
+    private static Member.Now parseReplicationState(JsonNode replica, boolean isReportedByLeader) {
+        if (!isReportedByLeader) {
             return Member.Now.withoutLag(/* current= */ false);
         }
         return new Member.Now(

@@ -33,19 +33,20 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each invariant holds in a healthy cluster, and is violated by the defect that it describes. */
-final class InvariantsTest {
+final class HealthChecksTest {
     private static final String NEEDS_4 = ",\"metadata\":{\"_nats.req.level\":\"4\"}";
 
-    private static List<Finding> judge(World world) {
-        return judge(world, null, null);
+    private static List<Finding> evaluate(World world) {
+        return evaluate(world, null, null);
     }
 
-    private static List<Finding> judge(
-            World world, @Nullable ClusterSnapshot earlier, @Nullable ClusterSnapshot since) {
-        return Invariants.judge(new CheckContext(World.TOPOLOGY, world.look(), earlier, since, Configurations.UNKNOWN));
+    private static List<Finding> evaluate(
+            World world, @Nullable ClusterSnapshot previous, @Nullable ClusterSnapshot baseline) {
+        return Invariants.judge(
+                new CheckContext(World.TOPOLOGY, world.look(), previous, baseline, Configurations.UNKNOWN));
     }
 
-    private static List<String> told(List<Finding> findings, Verdict verdict) {
+    private static List<String> describe(List<Finding> findings, Verdict verdict) {
         return findings.stream()
                 .filter(f -> f.verdict() == verdict)
                 .map(f -> f.invariant() + " " + f.subject() + ": " + f.evidence())
@@ -59,15 +60,15 @@ final class InvariantsTest {
                 .toList();
     }
 
-    private static List<String> broken(World world) {
-        return told(judge(world), Verdict.BROKEN);
+    private static List<String> violations(World world) {
+        return describe(evaluate(world), Verdict.BROKEN);
     }
 
     @Test
-    void allHoldsInHealthButWhatTheVersionDoesNotTell() {
-        List<Finding> findings = judge(World.healthy(), null, World.healthy().look());
+    void healthyClusterSatisfiesAllInvariantsExceptTheUnknownConfiguration() {
+        List<Finding> findings = evaluate(World.healthy(), null, World.healthy().look());
 
-        assertThat(told(findings, Verdict.BROKEN)).isEmpty();
+        assertThat(describe(findings, Verdict.BROKEN)).isEmpty();
         assertThat(findings.stream().filter(f -> f.verdict() == Verdict.UNKNOWN))
                 .extracting(Finding::invariant)
                 .containsExactly(Invariant.IV108);
@@ -76,8 +77,8 @@ final class InvariantsTest {
     }
 
     @Test
-    void withoutASnapshotBeforeNothingIsSaidOfTime() {
-        assertThat(judge(World.healthy())).noneMatch(f -> f.invariant().overTime());
+    void historyInvariantsAreOmittedWithoutABaseline() {
+        assertThat(evaluate(World.healthy())).noneMatch(f -> f.invariant().needsBaseline());
     }
 
     @Test
@@ -98,26 +99,26 @@ final class InvariantsTest {
     }
 
     @Test
-    void everyInvariantCanBeBroken() {
+    void clusterAndStreamInvariantsAreViolatedByTheirDefects() {
         var broken = new ArrayList<Invariant>();
         for (World world : List.of(
                 World.healthy().leaderless(),
                 World.healthy().joined("emea_4"),
                 World.healthy().killed("us_1"),
                 World.healthy().rescued(3),
-                spoilt(w -> w.stream("foo").members = List.of("us_1", "emea_1", "(abcdefgh)")),
-                spoilt(w -> w.server("us_1").version = "2.11.4"),
-                spoilt(w -> w.server("us_1").tags = List.of("unique:us_2")),
-                spoilt(w -> w.stream("foo").account = "OTHER"),
-                spoilt(w -> w.stream("foo").members = List.of("us_1", "us_2")),
-                spoilt(w -> w.stream("foo").behind.add("us_1")),
-                spoilt(w -> w.stream("foo").leader = null),
-                spoilt(w -> w.stream("foo").placement = List.of("dc:2")),
-                spoilt(w -> w.stream("foo").leader = "us_1"),
-                spoilt(w -> w.stream("foo").ackFloor = 9),
-                spoilt(w -> w.stream("foo").origins.add(new StreamState.Origin("orders", 0, null, null))),
-                spoilt(w -> w.stream("foo").more = NEEDS_4))) {
-            broken.addAll(invariants(judge(world), Verdict.BROKEN));
+                healthyExcept(w -> w.stream("foo").members = List.of("us_1", "emea_1", "(abcdefgh)")),
+                healthyExcept(w -> w.server("us_1").version = "2.11.4"),
+                healthyExcept(w -> w.server("us_1").tags = List.of("unique:us_2")),
+                healthyExcept(w -> w.stream("foo").account = "OTHER"),
+                healthyExcept(w -> w.stream("foo").members = List.of("us_1", "us_2")),
+                healthyExcept(w -> w.stream("foo").behind.add("us_1")),
+                healthyExcept(w -> w.stream("foo").leader = null),
+                healthyExcept(w -> w.stream("foo").placement = List.of("dc:2")),
+                healthyExcept(w -> w.stream("foo").leader = "us_1"),
+                healthyExcept(w -> w.stream("foo").ackFloor = 9),
+                healthyExcept(w -> w.stream("foo").origins.add(new StreamState.Origin("orders", 0, null, null))),
+                healthyExcept(w -> w.stream("foo").more = NEEDS_4))) {
+            broken.addAll(invariants(evaluate(world), Verdict.BROKEN));
         }
 
         assertThat(broken)
@@ -144,22 +145,22 @@ final class InvariantsTest {
     }
 
     @Test
-    void aStreamThatServersDoNotServeIsNotGone() {
-        World world = spoilt(w -> {
+    void offlineStreamIsReportedAsNotServed() {
+        World world = healthyExcept(w -> {
             w.stream("foo").members.clear();
             w.stream("foo").messages.clear();
             w.stream("foo").leader = null;
             w.stream("foo").refused = "stream is offline: unsupported";
         });
 
-        assertThat(broken(world))
+        assertThat(violations(world))
                 .contains("IV212 stream APP/foo: Servers have the stream but do not serve it: `stream is offline:"
                         + " unsupported`. Its copies are in their stores.");
     }
 
     @Test
-    void anOldReleaseDoesNotServeANewStream() {
-        assertThat(broken(spoilt(w -> {
+    void streamThatNeedsANewerApiLevelIsReportedWithItsOldServers() {
+        assertThat(violations(healthyExcept(w -> {
                     w.stream("foo").more = NEEDS_4;
                     w.server("us_1").version = "2.14.0";
                 })))
@@ -168,8 +169,8 @@ final class InvariantsTest {
     }
 
     @Test
-    void aMirrorThatDoesNotHearOfItsOriginIsBehind() {
-        assertThat(broken(spoilt(w -> w.stream("foo")
+    void disconnectedOrLaggingOriginIsAViolation() {
+        assertThat(violations(healthyExcept(w -> w.stream("foo")
                         .origins
                         .addAll(List.of(
                                 new StreamState.Origin("a", 4, Duration.ofSeconds(40), "no such stream"),
@@ -182,7 +183,7 @@ final class InvariantsTest {
     }
 
     @Test
-    void aServerThatWasLostWithOthersKeepsItsHome() {
+    void serverInAFailureScopeKeepsItsSiteForLeaderPlacement() {
         World world = World.healthy();
         ResolvedTopology scattered = FailureScope.in(World.TOPOLOGY, new SiteName("emea_1,us_1"));
 
@@ -192,40 +193,40 @@ final class InvariantsTest {
                 .containsOnly(Verdict.HOLDS);
     }
 
-    private static Stream<Arguments> outlook() {
+    private static Stream<Arguments> impendingFailures() {
         return Stream.of(
-                Arguments.of(ProblemKind.STORAGE_LOW, "IV401", "`us_1` 86 %", fault(w -> {
+                Arguments.of(ProblemKind.STORAGE_LOW, "IV401", "`us_1` 86 %", defect(w -> {
                     w.server("us_1").storage = 86;
                     w.server("us_1").limit = 100;
                 })),
-                Arguments.of(ProblemKind.STORAGE_FULL, "IV401", "100 %", fault(w -> w.server("us_1").storage = 100)),
+                Arguments.of(ProblemKind.STORAGE_FULL, "IV401", "100 %", defect(w -> w.server("us_1").storage = 100)),
                 Arguments.of(
                         ProblemKind.STORAGE_FULL,
                         "IV401",
                         "`max_memory_store`: `us_1` 100 %",
-                        fault(w -> w.server("us_1").memory = 100)),
-                Arguments.of(ProblemKind.ROUTE_MISSING, "IV402", "`emea_1 - us_1` (sites `us`, `emea`)", fault(w -> {
+                        defect(w -> w.server("us_1").memory = 100)),
+                Arguments.of(ProblemKind.ROUTE_MISSING, "IV402", "`emea_1 - us_1` (sites `us`, `emea`)", defect(w -> {
                     w.server("emea_1").links = links(null, "us_2");
                     w.server("us_1").links = links(null, "us_2");
                     w.server("us_2").links = links(null);
                 })),
                 Arguments.of(
-                        ProblemKind.CERTIFICATE_ENDS,
+                        ProblemKind.CERTIFICATE_EXPIRY_CRITICAL,
                         "IV403",
                         "within 7 days",
-                        fault(w -> w.server("us_1").links = links("2026-01-03T00:00:00Z"))),
+                        defect(w -> w.server("us_1").links = links("2026-01-03T00:00:00Z"))),
                 Arguments.of(
                         ProblemKind.LIMIT_NEAR,
                         "IV405",
                         "5 of `max_msgs` 5",
-                        fault(w -> w.stream("foo").more = ",\"discard\":\"new\",\"max_msgs\":5")),
+                        defect(w -> w.stream("foo").more = ",\"discard\":\"new\",\"max_msgs\":5")),
                 Arguments.of(
                         ProblemKind.BEYOND_THRESHOLD,
                         "IV407",
                         "There are 5 messages, and `io.nats.monitor.msgs-critical` is 7",
-                        fault(w -> w.stream("foo").more = ",\"metadata\":{\"io.nats.monitor.msgs-critical\":\"7\"}")),
+                        defect(w -> w.stream("foo").more = ",\"metadata\":{\"io.nats.monitor.msgs-critical\":\"7\"}")),
                 Arguments.of(
-                        ProblemKind.CONSUMER_OVERTAKEN, "IV406", "removed messages 3 to 8 before `dur`", fault(w -> {
+                        ProblemKind.CONSUMER_OVERTAKEN, "IV406", "removed messages 3 to 8 before `dur`", defect(w -> {
                             w.stream("foo").delivered = 2;
                             w.stream("foo").ackFloor = 2;
                             w.stream("foo").first = 9;
@@ -233,8 +234,8 @@ final class InvariantsTest {
                         })));
     }
 
-    private static Consumer<World> fault(Consumer<World> fault) {
-        return fault;
+    private static Consumer<World> defect(Consumer<World> defect) {
+        return defect;
     }
 
     private static ServerState.Links links(@Nullable String certificate, String... routes) {
@@ -243,13 +244,14 @@ final class InvariantsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("outlook")
-    void whatWillStopTheClusterSoonIsTold(ProblemKind reason, String code, String text, Consumer<World> fault) {
+    @MethodSource("impendingFailures")
+    void impendingFailureIsReportedByVerifyAndStatusWithARemedy(
+            ProblemKind reason, String code, String text, Consumer<World> defect) {
         World world = World.healthy();
-        fault.accept(world);
+        defect.accept(world);
         ClusterStatus status = world.status();
 
-        assertThat(broken(world)).singleElement(STRING).startsWith(code).contains(text);
+        assertThat(violations(world)).singleElement(STRING).startsWith(code).contains(text);
         assertThat(Stream.concat(status.troubles().stream(), status.faults().stream())
                         .map(Problem::reason))
                 .containsExactly(reason);
@@ -259,38 +261,38 @@ final class InvariantsTest {
     }
 
     @Test
-    void whatAPlanMendsIsSaidByTheStatus() {
-        World tagless = spoilt(w -> w.server("us_1").tags = List.of("unique:us_1"));
+    void missingTagsNeedAPlan() {
+        World tagless = healthyExcept(w -> w.server("us_1").tags = List.of("unique:us_1"));
 
         assertThat(Invariants.needPlan(World.TOPOLOGY, tagless.look())).isTrue();
     }
 
     /** Automatic renewal happens about then, so a scheduled {@code verify} must not fail. */
     @Test
-    void aCertificateThatEndsWithinAMonthIsAWarningAndBreaksNothing() {
+    void certificateExpiringWithinAMonthIsOnlyAWarning() {
         World world = World.healthy();
         world.server("us_1").links = links("2026-01-20T00:00:00Z");
 
-        assertThat(broken(world)).isEmpty();
+        assertThat(violations(world)).isEmpty();
         assertThat(world.status().faults())
                 .extracting(Problem::reason, Problem::text)
                 .containsExactly(tuple(
-                        ProblemKind.CERTIFICATE_ENDS_SOON,
+                        ProblemKind.CERTIFICATE_EXPIRY_WARNING,
                         "Certificates end within 30 days, the first on 2026-01-20, on `us_1`."));
     }
 
     @Test
-    void aLinkedClusterThatIsNotConnectedIsTold() throws IOException {
+    void disconnectedLeafClusterIsAViolation() throws IOException {
         ResolvedTopology linked = Topologies.resolve(Files.readString(Path.of("topologies/leaf.yaml")));
         World world = World.of(linked);
         linked.backbone()
                 .servers()
                 .forEach(s -> world.server(s.name().text()).links = new ServerState.Links(
                         "2026-01-01T00:00:00Z", names(linked.backbone()), List.of(), List.of("x"), null, 0, List.of()));
-        ClusterSnapshot seen = world.look();
+        ClusterSnapshot snapshot = world.look();
 
-        assertThat(told(
-                        Invariants.judge(new CheckContext(linked, seen, null, null, Configurations.UNKNOWN)),
+        assertThat(describe(
+                        Invariants.judge(new CheckContext(linked, snapshot, null, null, Configurations.UNKNOWN)),
                         Verdict.BROKEN))
                 .filteredOn(t -> t.startsWith("IV404"))
                 .hasSize(linked.leafClusters().size())
@@ -303,68 +305,69 @@ final class InvariantsTest {
 
     /** The origin was restored from an older copy. */
     @Test
-    void aMirrorThatEndsAfterItsOriginIsTold() {
+    void mirrorAheadOfAnIdleOriginIsAViolation() {
         World world = World.healthy().with("copy", new World.Stream("us_1", "us_2", "emea_1"));
         world.stream("copy").more = ",\"mirror\":{\"name\":\"foo\"}";
         world.stream("foo").messages.replaceAll((s, n) -> 2L);
         world.stream("foo").delivered = 2;
         world.stream("foo").ackFloor = 2;
 
-        assertThat(told(judge(world, null, null), Verdict.BROKEN)).isEmpty();
-        assertThat(told(judge(world, world.look(), null), Verdict.BROKEN))
+        assertThat(describe(evaluate(world, null, null), Verdict.BROKEN)).isEmpty();
+        assertThat(describe(evaluate(world, world.look(), null), Verdict.BROKEN))
                 .singleElement(STRING)
                 .startsWith("IV211 stream APP/copy: The stream ends at 5, but `foo`, which it mirrors, ends at 2.");
     }
 
     @Test
-    void aReplicaThatReceivesNothingBetweenTwoLooksStaysBehind() {
-        World world = spoilt(w -> {
+    void replicaWithoutProgressSinceTheBaselineIsReportedAsStuck() {
+        World world = healthyExcept(w -> {
             w.stream("foo").behind.add("us_1");
             w.stream("foo").messages.put("us_1", 3L);
         });
         ClusterSnapshot before = world.look();
         world.stream("foo").messages.putAll(Map.of("emea_1", 9L, "us_2", 9L));
 
-        assertThat(told(judge(world, null, before), Verdict.BROKEN))
+        assertThat(describe(evaluate(world, null, before), Verdict.BROKEN))
                 .singleElement(STRING)
                 .contains("It was behind in the earlier snapshot, too");
         world.stream("foo").messages.put("us_1", 4L);
-        assertThat(told(judge(world, null, before), Verdict.BROKEN))
+        assertThat(describe(evaluate(world, null, before), Verdict.BROKEN))
                 .containsExactly("IV203 stream APP/foo: `us_1` is 4000 behind.");
     }
 
-    private static World spoilt(Consumer<World> fault) {
+    private static World healthyExcept(Consumer<World> defect) {
         World world = World.healthy();
-        fault.accept(world);
+        defect.accept(world);
         return world;
     }
 
     @Test
     void aReplicaThatKeepsUpMayLackTheLastMessages() {
-        assertThat(broken(spoilt(w -> {
+        assertThat(violations(healthyExcept(w -> {
                     w.stream("foo").behind.add("us_1");
                     w.stream("foo").lag = 3;
                 })))
                 .containsExactly("IV203 stream APP/foo: `us_1` is 3 behind.");
-        assertThat(broken(spoilt(w -> w.stream("foo").following.add("us_1")))).isEmpty();
+        assertThat(violations(healthyExcept(w -> w.stream("foo").following.add("us_1"))))
+                .isEmpty();
     }
 
     @Test
-    void evidenceNamesNamesAndNumbers() {
-        assertThat(broken(World.healthy().killed("us_1")))
+    void findingMessagesContainServerNamesAndNumbers() {
+        assertThat(violations(World.healthy().killed("us_1")))
                 .containsExactly(
                         "IV103 meta group: 5 of 6 members answer, 4 are needed; these do not answer: `us_1`.",
                         "IV106 servers: These servers did not answer: `us_1`.",
                         "IV203 stream APP/foo: `us_1` does not answer; 2 of 3 replicas are left, 0 more may fail.");
-        assertThat(broken(spoilt(w -> w.stream("foo").leader = "us_1")))
+        assertThat(violations(healthyExcept(w -> w.stream("foo").leader = "us_1")))
                 .containsExactly("IV208 stream APP/foo: `us_1` leads the stream, but its leader belongs in `emea`.");
-        assertThat(broken(spoilt(w -> w.server("us_3").tags = List.of("dc:1", "unique:us_3"))))
+        assertThat(violations(healthyExcept(w -> w.server("us_3").tags = List.of("dc:1", "unique:us_3"))))
                 .containsExactly("IV109 server us_3: The server `us_3` runs without the tags `ha:2`.");
-        assertThat(broken(spoilt(w -> w.server("us_3").jetstream = JetStream.DISABLED)))
+        assertThat(violations(healthyExcept(w -> w.server("us_3").jetstream = JetStream.DISABLED)))
                 .contains(
                         "IV106 servers: These servers switched their JetStream off themselves, as with a full disk, and"
                                 + " their stores have their data: `us_3`.");
-        assertThat(broken(spoilt(w -> {
+        assertThat(violations(healthyExcept(w -> {
                     w.counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
                     w.server("us_3").jetstream = JetStream.DISABLED;
                 })))
@@ -372,19 +375,19 @@ final class InvariantsTest {
     }
 
     @Test
-    void aConsumerWhoseOnlyCopyIsAwayIsNotIntact() {
-        World world = spoilt(w -> w.stream("foo").unseen.add("c1")).killed("us_1");
+    void consumerWithoutReachableReplicaIsAViolation() {
+        World world = healthyExcept(w -> w.stream("foo").unseen.add("c1")).killed("us_1");
 
-        assertThat(broken(world))
+        assertThat(violations(world))
                 .contains("IV210 stream APP/foo: The consumer `c1` delivers nothing, and keeps its position: too few"
                         + " copies answer; others can be on `us_1`.");
     }
 
     @Test
-    void aRemovedServerOfTheTopologyIsAFormerMemberToo() {
+    void declaredServerRemovedFromTheMetaGroupIsAStaleStreamMember() {
         World world = World.healthy().counting(5, "emea_1", "emea_2", "emea_3", "us_2", "us_3");
 
-        assertThat(broken(world))
+        assertThat(violations(world))
                 .contains(
                         "IV102 meta group: The meta group does not count `us_1`, so no stream is placed there. `stretchc plan`"
                                 + " takes back what a recovery removed.",
@@ -392,73 +395,76 @@ final class InvariantsTest {
     }
 
     @Test
-    void aSharedUniqueTagIsToldUnlessThePlacementNamesIt() {
-        World world = spoilt(w -> w.server("us_1").tags = List.of("ha:1", "unique:us_2"));
-        assertThat(broken(world)).contains("IV206 stream APP/foo: The tag `unique:us_2` is shared by `us_1`, `us_2`.");
+    void sharedUniqueTagIsAViolationUnlessThePlacementNamesIt() {
+        World world = healthyExcept(w -> w.server("us_1").tags = List.of("ha:1", "unique:us_2"));
+        assertThat(violations(world))
+                .contains("IV206 stream APP/foo: The tag `unique:us_2` is shared by `us_1`, `us_2`.");
 
         world.stream("foo").placement = List.of("unique:us_2");
-        assertThat(invariants(judge(world), Verdict.BROKEN)).doesNotContain(Invariant.IV206);
+        assertThat(invariants(evaluate(world), Verdict.BROKEN)).doesNotContain(Invariant.IV206);
     }
 
     @Test
-    void copiesThatDifferAreOnlyCalledSoWhenNothingMoves() {
-        World world = spoilt(w -> w.stream("foo").messages.put("us_1", 3L));
+    void differingReplicasAreAViolationOnlyIfTheStreamIsIdle() {
+        World world = healthyExcept(w -> w.stream("foo").messages.put("us_1", 3L));
 
-        assertThat(told(judge(world), Verdict.BROKEN)).isEmpty();
-        assertThat(told(judge(world), Verdict.UNKNOWN)).anyMatch(u -> u.startsWith("IV209 stream APP/foo"));
-        assertThat(told(judge(world, World.healthy().look(), null), Verdict.BROKEN))
+        assertThat(describe(evaluate(world), Verdict.BROKEN)).isEmpty();
+        assertThat(describe(evaluate(world), Verdict.UNKNOWN)).anyMatch(u -> u.startsWith("IV209 stream APP/foo"));
+        assertThat(describe(evaluate(world, World.healthy().look(), null), Verdict.BROKEN))
                 .as("they moved")
                 .isEmpty();
-        assertThat(told(judge(world, world.look(), null), Verdict.BROKEN))
+        assertThat(describe(evaluate(world, world.look(), null), Verdict.BROKEN))
                 .containsExactly(
                         "IV209 stream APP/foo: The current replicas differ although none of them changes: `emea_1` has"
                                 + " 5 messages, 1 to 5; `us_1` has 3 messages, 1 to 3; `us_2` has 5 messages, 1 to 5.");
     }
 
     @Test
-    void copiesOfAnEmptyStreamAreEqual() {
-        World world = spoilt(w -> w.stream("foo").messages.replaceAll((s, n) -> 0L));
+    void emptyReplicasMatchWhateverTheirFirstSequence() {
+        World world = healthyExcept(w -> w.stream("foo").messages.replaceAll((s, n) -> 0L));
         world.stream("foo").members = new ArrayList<>(List.of("emea_3", "us_1", "us_3"));
         world.stream("foo").leader = "us_3";
         world.stream("foo").messages.putAll(Map.of("emea_3", 0L, "us_3", 0L));
 
-        assertThat(invariants(judge(world, world.look(), null), Verdict.BROKEN)).doesNotContain(Invariant.IV209);
+        assertThat(invariants(evaluate(world, world.look(), null), Verdict.BROKEN))
+                .doesNotContain(Invariant.IV209);
     }
 
     @Test
-    void aFollowerThatIsBehindDoesNotCountForCopies() {
-        World world = spoilt(w -> {
+    void laggingFollowerIsNotComparedWithOtherReplicas() {
+        World world = healthyExcept(w -> {
             w.stream("foo").messages.put("us_1", 3L);
             w.stream("foo").behind.add("us_1");
         });
 
-        assertThat(invariants(judge(world, world.look(), null), Verdict.BROKEN)).doesNotContain(Invariant.IV209);
+        assertThat(invariants(evaluate(world, world.look(), null), Verdict.BROKEN))
+                .doesNotContain(Invariant.IV209);
     }
 
     @Test
-    void aLeaderMayNotLackWhatAnotherCopyHas() {
-        World world = spoilt(w -> {
+    void leaderBehindAFollowerIsAViolation() {
+        World world = healthyExcept(w -> {
             w.stream("foo").leader = "us_1";
             w.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
             w.stream("foo").behind.add("emea_1");
         });
 
-        assertThat(told(judge(world, null, null), Verdict.BROKEN))
+        assertThat(describe(evaluate(world, null, null), Verdict.BROKEN))
                 .contains("IV209 stream APP/foo: `us_1` leads the stream with 0 messages up to sequence 0, but `emea_1`"
                         + " has 5 messages up to sequence 5. This does not pass by itself: the leader never takes"
                         + " messages from a follower.");
     }
 
     @Test
-    void nothingMayGoBack() {
-        ClusterSnapshot since =
-                spoilt(w -> w.with("bar", new World.Stream("us_1"))).look();
-        World world = spoilt(w -> {
+    void lostStreamsMessagesAndAcksSinceTheBaselineAreViolations() {
+        ClusterSnapshot baseline =
+                healthyExcept(w -> w.with("bar", new World.Stream("us_1"))).look();
+        World world = healthyExcept(w -> {
             w.stream("foo").messages.replaceAll((s, n) -> 2L);
             w.stream("foo").ackFloor = 1;
         });
 
-        assertThat(told(judge(world, null, since), Verdict.BROKEN))
+        assertThat(describe(evaluate(world, null, baseline), Verdict.BROKEN))
                 .containsExactly(
                         "IV301 stream APP/bar: The stream existed before, and no server reports it now.",
                         "IV302 stream APP/foo: The stream ends at 2, but ended at 5 before: acknowledged messages may"
@@ -467,18 +473,18 @@ final class InvariantsTest {
     }
 
     @Test
-    void aLostCopyIsNoLossAsLongAsOneIsLeft() {
-        ClusterSnapshot since = World.healthy().look();
+    void messagesAreNotLostWhileOneReplicaRemains() {
+        ClusterSnapshot baseline = World.healthy().look();
 
-        assertThat(invariants(judge(World.healthy().killed("us_1", "us_2", "us_3"), null, since), Verdict.BROKEN))
-                .noneMatch(Invariant::overTime);
-        World gone = spoilt(w -> w.stream("foo").messages.clear());
-        assertThat(told(judge(gone, null, since), Verdict.BROKEN))
+        assertThat(invariants(evaluate(World.healthy().killed("us_1", "us_2", "us_3"), null, baseline), Verdict.BROKEN))
+                .noneMatch(Invariant::needsBaseline);
+        World gone = healthyExcept(w -> w.stream("foo").messages.clear());
+        assertThat(describe(evaluate(gone, null, baseline), Verdict.BROKEN))
                 .contains("IV302 stream APP/foo: The stream held messages up to 5, but no copy is left.");
     }
 
     @Test
-    void digestsAreHeldAgainstThoseOfTheCompiledFiles() {
+    void runningDigestsAreComparedWithTheCompiledOnes() {
         World world = World.healthy();
         World.TOPOLOGY.backbone().servers().forEach(s -> {
             world.server(s.name().text()).version = "2.11.4";
@@ -492,10 +498,11 @@ final class InvariantsTest {
         List<Finding> findings = Invariants.judge(new CheckContext(
                 World.TOPOLOGY, world.look(), null, null, new Configurations(digests, Map.of(), /* whole= */ false)));
 
-        assertThat(told(findings, Verdict.BROKEN))
+        assertThat(describe(findings, Verdict.BROKEN))
                 .contains("IV108 server us_1: The server runs the configuration sha256:111111111111, but the compiled"
                         + " one is sha256:222222222222 (`servers/us_1.conf`).");
-        assertThat(told(findings, Verdict.UNKNOWN)).containsExactly("IV108 servers: `us_2` has not told its settings.");
+        assertThat(describe(findings, Verdict.UNKNOWN))
+                .containsExactly("IV108 servers: `us_2` has not told its settings.");
     }
 
     /** Without digests, the settings are compared: those that servers report, or all of their files. */
@@ -508,30 +515,30 @@ final class InvariantsTest {
         differences.put(new ServerName("us_1"), List.of("max_payload", "cluster.pool_size"));
         var other = new Configurations(new TreeMap<>(), differences, /* whole= */ true);
 
-        assertThat(judge(world, same)).noneMatch(f -> f.verdict() != Verdict.HOLDS);
-        assertThat(told(judge(world, other), Verdict.BROKEN))
+        assertThat(evaluate(world, same)).noneMatch(f -> f.verdict() != Verdict.HOLDS);
+        assertThat(describe(evaluate(world, other), Verdict.BROKEN))
                 .containsExactly("IV108 server us_1: These settings differ from the compiled configuration"
                         + " `servers/us_1.conf`: `max_payload`, `cluster.pool_size`.");
     }
 
-    private static List<Finding> judge(World world, Configurations running) {
+    private static List<Finding> evaluate(World world, Configurations running) {
         return Invariants.judge(new CheckContext(World.TOPOLOGY, world.look(), null, null, running));
     }
 
     @Test
-    void whatCannotBeSeenIsUnknownAndNeverBroken() {
+    void partiallyObservedServersMakeVerdictsUnknown() {
         World world = World.healthy().leaderless();
         World.TOPOLOGY.backbone().servers().forEach(s -> world.server(s.name().text()).jetstream = JetStream.UNKNOWN);
         world.stream("foo").account = "OTHER";
 
-        assertThat(told(judge(world), Verdict.UNKNOWN))
+        assertThat(describe(evaluate(world), Verdict.UNKNOWN))
                 .anyMatch(u -> u.startsWith("IV102"))
                 .anyMatch(u -> u.startsWith("IV106 servers: "))
                 .anyMatch(u -> u.startsWith("IV201 stream APP/foo"));
     }
 
     @Test
-    void everyInvariantHasAPageOfSentences() {
+    void everyInvariantHasAPageWithARemedy() {
         assertThat(Invariant.values()).allSatisfy(i -> {
             assertThat(i.title()).doesNotEndWith(".");
             assertThat(i.wayOut()).endsWith(".").hasSizeGreaterThan(40).doesNotContain("\n");

@@ -9,24 +9,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads small files with credentials. Error messages name the file, and never show its content. */
-final class TextFile {
-    private static final int LIMIT = 1 << 20;
+final class CredentialFile {
+    private static final int MAX_BYTES = 1 << 20;
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)\\}|(\\w+))");
 
-    private TextFile() {}
+    private CredentialFile() {}
 
-    static String read(String what, String path) throws CredentialsException {
+    static String read(String fileKind, String path) throws CredentialsException {
         try {
-            return new String(InputFile.read(InputFile.path(path), LIMIT), StandardCharsets.UTF_8);
+            return new String(InputFile.read(InputFile.path(path), MAX_BYTES), StandardCharsets.UTF_8);
         } catch (InputFile.Unreadable e) {
-            throw unreadable(what, path, e.why());
+            throw unreadable(fileKind, path, e.why());
         }
     }
 
-    static CredentialsException unreadable(String what, String path, String why) {
+    static CredentialsException unreadable(String fileKind, String path, String reason) {
         return new CredentialsException(
                 StretchcException.Kind.INVALID,
-                "The " + what + " " + Messages.of(path) + " cannot be used: " + why + ".");
+                "The " + fileKind + " " + Messages.of(path) + " cannot be used: " + reason + ".");
     }
 
     /** Replaces {@code ~} and variables in a path, as the {@code nats} CLI does. */

@@ -16,88 +16,89 @@ import org.slf4j.LoggerFactory;
  * Detects an unresponsive server from the traffic on a connection, and reconnects to another. Outstanding pings are no
  * evidence: nats-server sends in order, so a pong can be queued behind a large reply.
  */
-final class Pulse extends NoOpStatistics {
+final class ConnectionMonitor extends NoOpStatistics {
     /** The interval of pings, which keep traffic flowing on an idle connection. */
-    static final Duration PING = Duration.ofSeconds(1);
+    static final Duration PING_INTERVAL = Duration.ofSeconds(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Pulse.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionMonitor.class);
 
-    private static final long SILENCE = Duration.ofSeconds(3).toNanos();
+    private static final long IDLE_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
 
     /** From this size on, a partly read message counts as progress. The ping replies of all servers are smaller. */
-    private static final long LARGE = 128 * 1024L;
+    private static final long LARGE_MESSAGE_BYTES = 128 * 1024L;
 
-    private final AtomicInteger breaks = new AtomicInteger();
-    private final AtomicBoolean leaving = new AtomicBoolean();
+    private final AtomicInteger reconnects = new AtomicInteger();
+    private final AtomicBoolean isReconnecting = new AtomicBoolean();
     private volatile @Nullable Connection connection;
-    private volatile long heard = System.nanoTime();
-    private volatile long progress = System.nanoTime();
+    private volatile long lastReadAt = System.nanoTime();
+    private volatile long lastProgressAt = System.nanoTime();
 
     /** Bytes read since the last complete message. Only the connection's reader thread uses it. */
-    private long begun;
+    private long partialMessageBytes;
 
     /** Starts monitoring an established connection. */
-    void watch(Connection made) {
-        heard = System.nanoTime();
-        connection = made;
+    void start(Connection established) {
+        lastReadAt = System.nanoTime();
+        connection = established;
     }
 
     /** Returns the number of reconnects, each of which loses the replies in flight. */
-    int breaks() {
-        return breaks.get();
+    int reconnects() {
+        return reconnects.get();
     }
 
     /** Returns when a large reply last made progress, as {@link System#nanoTime()}. */
-    long progress() {
-        return progress;
+    long lastProgressAt() {
+        return lastProgressAt;
     }
 
     @Override
     public void registerRead(long bytes) {
-        heard = System.nanoTime();
-        begun += bytes;
-        if (begun >= LARGE) {
-            progress = heard;
+        lastReadAt = System.nanoTime();
+        partialMessageBytes += bytes;
+        if (partialMessageBytes >= LARGE_MESSAGE_BYTES) {
+            lastProgressAt = lastReadAt;
         }
     }
 
     @Override
     public void incrementIn(long bytes) {
-        begun = 0;
-        if (bytes >= LARGE / 8) {
-            progress = System.nanoTime();
+        partialMessageBytes = 0;
+        if (bytes >= LARGE_MESSAGE_BYTES / 8) {
+            lastProgressAt = System.nanoTime();
         }
     }
 
     @Override
     public void incrementReconnects() {
-        heard = System.nanoTime();
-        breaks.incrementAndGet();
+        lastReadAt = System.nanoTime();
+        reconnects.incrementAndGet();
         LOG.debug("Reconnected; replies that were in flight are lost");
     }
 
     /** Called for each ping, and so serves as the timer of the idle check. */
     @Override
     public void incrementPingCount() {
-        Connection silent = connection;
-        if (silent != null
-                && System.nanoTime() - heard > SILENCE
-                && silent.getStatus() == Connection.Status.CONNECTED
-                && leaving.compareAndSet(false, true)) {
-            Threads.start("leave a silent server", () -> leave(silent));
+        Connection monitored = connection;
+        if (monitored != null
+                && System.nanoTime() - lastReadAt > IDLE_TIMEOUT_NANOS
+                && monitored.getStatus() == Connection.Status.CONNECTED
+                && isReconnecting.compareAndSet(false, true)) {
+            Threads.start("leave a silent server", () -> reconnect(monitored));
         }
     }
 
-    private void leave(Connection silent) {
+    private void reconnect(Connection monitored) {
         LOG.debug("The connected server is unresponsive; reconnecting");
         try {
-            silent.forceReconnect(ForceReconnectOptions.builder().forceClose().build());
+            monitored.forceReconnect(
+                    ForceReconnectOptions.builder().forceClose().build());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | IllegalStateException e) {
-            heard = System.nanoTime(); // the connection was closed, or is reconnecting by itself
+            lastReadAt = System.nanoTime(); // the connection was closed, or is reconnecting by itself
         } finally {
-            leaving.set(false);
+            isReconnecting.set(false);
         }
     }
 }

@@ -18,21 +18,23 @@ import org.jspecify.annotations.Nullable;
  * a {@link Finding} for {@code verify}. A null invariant makes it a warning, which has no finding. Messages are format
  * strings of {@link Messages#text}.
  */
-record Findings(CheckContext evidence, List<Finding> findings, List<Problem> troubles) {
-    static final String META = "meta group";
+record FindingCollector(CheckContext context, List<Finding> findings, List<Problem> problems) {
+    static final String META_GROUP = "meta group";
     static final String SERVERS = "servers";
 
-    Findings(CheckContext evidence) {
-        this(evidence, new ArrayList<>(), new ArrayList<>());
+    FindingCollector(CheckContext context) {
+        this(context, new ArrayList<>(), new ArrayList<>());
     }
 
     /** Formats like {@link Messages#text}, and writes a list of {@link Member}s as their sorted names. */
     @FormatMethod
     static String text(@FormatString String text, @Nullable Object... values) {
-        return Messages.text(text, Arrays.stream(values).map(Findings::labelled).toArray());
+        return Messages.text(
+                text,
+                Arrays.stream(values).map(FindingCollector::withMemberNames).toArray());
     }
 
-    private static @Nullable Object labelled(@Nullable Object value) {
+    private static @Nullable Object withMemberNames(@Nullable Object value) {
         return value instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Member
                 ? list.stream().map(m -> ((Member) m).label()).sorted().toList()
                 : value;
@@ -40,16 +42,16 @@ record Findings(CheckContext evidence, List<Finding> findings, List<Problem> tro
 
     /** Reports a problem of servers or of an account. */
     @FormatMethod
-    void cluster(
+    void addClusterProblem(
             @Nullable Invariant invariant,
-            ProblemKind reason,
+            ProblemKind kind,
             String subject,
             Collection<ServerName> servers,
             @FormatString String text,
             @Nullable Object... values) {
         String sentence = text(text, values);
 
-        troubles.add(new Problem("", "", reason, sentence, List.copyOf(servers)));
+        problems.add(new Problem("", "", kind, sentence, List.copyOf(servers)));
         if (invariant != null) {
             findings.add(new Finding(invariant, subject, Verdict.BROKEN, sentence));
         }
@@ -59,21 +61,22 @@ record Findings(CheckContext evidence, List<Finding> findings, List<Problem> tro
     @FormatMethod
     void addMetaGroupProblem(
             Invariant invariant,
-            ProblemKind reason,
+            ProblemKind kind,
             Collection<ServerName> servers,
             @FormatString String text,
             @Nullable Object... values) {
-        if (evidence.now().meta().now().leader() == null && evidence.partial()) {
-            unknown(invariant, META, "%s%s", evidence.notTold(), text(text, values));
+        if (context.snapshot().meta().now().leader() == null && context.isPartiallyObserved()) {
+            addUnknown(invariant, META_GROUP, "%s%s", context.uncertaintyPrefix(), text(text, values));
         } else {
-            cluster(invariant, reason, META, servers, text, values);
+            addClusterProblem(invariant, kind, META_GROUP, servers, text, values);
         }
     }
 
     /** Reports a problem that the given servers share, unless there are none. Their names are appended to the text. */
-    void servers(@Nullable Invariant invariant, ProblemKind reason, Collection<ServerName> servers, String text) {
+    void addProblemOfServers(
+            @Nullable Invariant invariant, ProblemKind kind, Collection<ServerName> servers, String text) {
         if (!servers.isEmpty()) {
-            cluster(invariant, reason, SERVERS, servers, "%s %s.", Messages.joined(text), servers);
+            addClusterProblem(invariant, kind, SERVERS, servers, "%s %s.", Messages.joined(text), servers);
         }
     }
 
@@ -83,54 +86,55 @@ record Findings(CheckContext evidence, List<Finding> findings, List<Problem> tro
      * @param members the members that are affected
      */
     @FormatMethod
-    void stream(
+    void addStreamProblem(
             @Nullable Invariant invariant,
-            ProblemKind reason,
+            ProblemKind kind,
             StreamState stream,
             List<Member> members,
             @FormatString String text,
             @Nullable Object... values) {
         String sentence = text(text, values);
-        stream(invariant, reason, stream.account(), stream.name(), evidence.names(members), sentence);
+        addStreamProblem(invariant, kind, stream.account(), stream.name(), context.namesOf(members), sentence);
     }
 
-    void stream(
+    void addStreamProblem(
             @Nullable Invariant invariant,
-            ProblemKind reason,
+            ProblemKind kind,
             String account,
             String stream,
             List<ServerName> servers,
             String sentence) {
-        troubles.add(new Problem(account, stream, reason, sentence, servers));
+        problems.add(new Problem(account, stream, kind, sentence, servers));
         if (invariant != null) {
-            Verdict verdict = reason.unclear() ? Verdict.UNKNOWN : Verdict.BROKEN;
+            Verdict verdict = kind.unclear() ? Verdict.UNKNOWN : Verdict.BROKEN;
             findings.add(new Finding(invariant, CheckContext.subject(account, stream), verdict, sentence));
         }
     }
 
     /** Reports a problem of a consumer. {@code status} lists it under the stream. */
     @FormatMethod
-    void consumer(
+    void addConsumerProblem(
             Invariant invariant,
             StreamState stream,
             ConsumerState consumer,
             @FormatString String text,
             @Nullable Object... values) {
         String sentence = text(text, values);
-        troubles.add(
+        problems.add(
                 new Problem(stream.account(), stream.name(), ProblemKind.CONSUMER_NOT_INTACT, sentence, List.of()));
         findings.add(new Finding(invariant, CheckContext.subject(stream, consumer), Verdict.BROKEN, sentence));
     }
 
     /** Reports a violation that follows from another problem of the stream, and that {@code status} therefore omits. */
     @FormatMethod
-    void follows(Invariant invariant, StreamState stream, @FormatString String text, @Nullable Object... values) {
+    void addConsequence(
+            Invariant invariant, StreamState stream, @FormatString String text, @Nullable Object... values) {
         findings.add(new Finding(invariant, CheckContext.subject(stream), Verdict.BROKEN, text(text, values)));
     }
 
     /** Reports that the observation does not suffice for a verdict. */
     @FormatMethod
-    void unknown(Invariant invariant, String subject, @FormatString String text, @Nullable Object... values) {
+    void addUnknown(Invariant invariant, String subject, @FormatString String text, @Nullable Object... values) {
         findings.add(new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values)));
     }
 }

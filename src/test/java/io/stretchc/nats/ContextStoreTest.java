@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads contexts in the format of the nats CLI. */
-final class ContextsTest {
+final class ContextStoreTest {
     @TempDir
     private Path home = Path.of("");
 
@@ -64,14 +64,14 @@ final class ContextsTest {
     }
 
     @Test
-    void aUserNeedsNoPassword() throws Exception {
+    void userWithoutPasswordTakesPrecedenceOverAToken() throws Exception {
         context("a", "{\"user\":\"u\",\"token\":\"t\"}");
 
         assertThat(contexts.load("a").credentials()).isEqualTo(new Credentials.UserPassword("u", ""));
     }
 
     @Test
-    void filesMayBeAddressed() throws Exception {
+    void fileUrlsAreResolvedInPasswordsAndTlsPaths() throws Exception {
         Files.writeString(home.resolve("pass"), "with a blank \r\n\n");
         context("a", """
                 {"user":"u","password":"file://~/pass","ca":"file://$HOME/ca.crt","cert":"FILE://~/c.crt","key":"~/k"}""");
@@ -90,7 +90,7 @@ final class ContextsTest {
     }
 
     @Test
-    void knowsWhichIsSelected() throws Exception {
+    void selectedContextIsReadFromContextTxt() throws Exception {
         assertThat(contexts.selected()).isEmpty();
 
         Files.writeString(home.resolve(".config/nats/context.txt"), "a\n");
@@ -101,7 +101,7 @@ final class ContextsTest {
     }
 
     @Test
-    void oddFilesGetOneSentence() throws Exception {
+    void invalidContextIsRejectedWithOneSentence() throws Exception {
         context("broken", "{\n\"url\": nats");
         context("list", "[]");
         context("unset", "{\"user\":\"u\",\"password\":\"env://NOPE\"}");

@@ -13,37 +13,37 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Builds an {@link SSLContext} from PEM files. */
-final class TlsSettings {
+final class SslContexts {
     private static final char[] NO_PASSWORD = new char[0];
 
-    private TlsSettings() {}
+    private SslContexts() {}
 
-    static SSLContext context(TlsFiles files) throws CredentialsException {
+    static SSLContext create(TlsFiles files) throws CredentialsException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys(files), trust(files), null);
+            context.init(keyManagers(files), trustManagers(files), null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
             throw new CredentialsException("TLS cannot be set up with these files.");
         }
     }
 
-    private static TrustManager[] trust(TlsFiles files)
+    private static TrustManager[] trustManagers(TlsFiles files)
             throws GeneralSecurityException, IOException, CredentialsException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         KeyStore store = null;
         if (files.ca() != null) {
-            store = empty();
+            store = emptyKeyStore();
             int i = 0;
-            for (Certificate c : read("certificate authority", files.ca(), Pem::certificates)) {
-                store.setCertificateEntry("ca" + i++, c);
+            for (Certificate certificate : read("certificate authority", files.ca(), Pem::parseCertificates)) {
+                store.setCertificateEntry("ca" + i++, certificate);
             }
         }
         factory.init(store);
         return factory.getTrustManagers();
     }
 
-    private static KeyManager[] keys(TlsFiles files)
+    private static KeyManager[] keyManagers(TlsFiles files)
             throws GeneralSecurityException, IOException, CredentialsException {
         if (files.cert() == null && files.key() == null) {
             return new KeyManager[0];
@@ -51,33 +51,33 @@ final class TlsSettings {
         if (files.cert() == null || files.key() == null) {
             throw new CredentialsException("A TLS certificate and its key go together; one of them is missing.");
         }
-        List<Certificate> chain = read("certificate", files.cert(), Pem::certificates);
-        PrivateKey key = read("private key", files.key(), Pem::key);
-        KeyStore store = empty();
+        List<Certificate> chain = read("certificate", files.cert(), Pem::parseCertificates);
+        PrivateKey key = read("private key", files.key(), Pem::parsePrivateKey);
+        KeyStore store = emptyKeyStore();
         store.setKeyEntry("key", key, NO_PASSWORD, chain.toArray(Certificate[]::new));
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, NO_PASSWORD);
         return factory.getKeyManagers();
     }
 
-    private static KeyStore empty() throws GeneralSecurityException, IOException {
+    private static KeyStore emptyKeyStore() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         return store;
     }
 
-    private interface Content<T> {
+    private interface Parser<T> {
         T read(String text) throws GeneralSecurityException;
     }
 
-    private static <T> T read(String what, String path, Content<T> content) throws CredentialsException {
-        String text = TextFile.read(what, path);
+    private static <T> T read(String fileKind, String path, Parser<T> parser) throws CredentialsException {
+        String text = CredentialFile.read(fileKind, path);
         try {
-            return content.read(text);
+            return parser.read(text);
         } catch (Pem.InvalidPemException e) {
-            throw TextFile.unreadable(what, path, String.valueOf(e.getMessage()));
+            throw CredentialFile.unreadable(fileKind, path, String.valueOf(e.getMessage()));
         } catch (GeneralSecurityException e) {
-            throw TextFile.unreadable(what, path, "it holds no " + what + " that can be read");
+            throw CredentialFile.unreadable(fileKind, path, "it holds no " + fileKind + " that can be read");
         }
     }
 }

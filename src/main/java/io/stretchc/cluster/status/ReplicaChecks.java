@@ -1,0 +1,162 @@
+package io.stretchc.cluster.status;
+
+import static io.stretchc.cluster.status.FindingCollector.text;
+import static io.stretchc.cluster.status.Invariant.IV209;
+import static io.stretchc.cluster.status.Invariant.IV211;
+import static io.stretchc.cluster.status.Invariant.IV301;
+import static io.stretchc.cluster.status.Invariant.IV302;
+import static io.stretchc.cluster.status.ProblemKind.COPYING_STALLED;
+import static io.stretchc.cluster.status.ProblemKind.LEADER_BEHIND;
+import static io.stretchc.cluster.status.ProblemKind.MESSAGES_LOST;
+import static io.stretchc.cluster.status.ProblemKind.ORIGIN_AHEAD;
+import static io.stretchc.cluster.status.ProblemKind.ORIGIN_BEHIND;
+import static io.stretchc.cluster.status.ProblemKind.ORIGIN_UNREACHABLE;
+import static io.stretchc.cluster.status.ProblemKind.REPLICAS_DIFFER;
+
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.snapshot.StreamState.Copy;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Checks the messages of a stream: against its other replicas, its origins, and the baseline snapshot. */
+final class ReplicaChecks {
+    private ReplicaChecks() {}
+
+    /**
+     * Checks that the replicas hold the same messages. Servers are queried at different moments, so the replicas of a
+     * busy stream always differ. A difference is a violation only if the stream was idle between two snapshots.
+     */
+    static void checkReplicasMatch(CheckContext context, StreamState stream, FindingCollector findings) {
+        Optional<Copy> ahead = stream.ahead();
+        if (ahead.isPresent()) {
+            Copy leader = stream.copy(stream.now().leader()).orElseThrow();
+            Copy fullest = ahead.get();
+            List<ServerName> servers = List.of(leader.server(), fullest.server());
+            String text = text("""
+                    `%s` leads the stream with %s, but `%s` has %s. This does not pass by itself: the leader never takes
+                    messages from a follower.""", leader.server(), describeEnd(leader), fullest.server(), describeEnd(fullest));
+            findings.addStreamProblem(IV209, LEADER_BEHIND, stream.account(), stream.name(), servers, text);
+            return;
+        }
+        List<Member> current =
+                stream.members().stream().filter(context.membership()::works).toList();
+        List<Copy> replicas = stream.now().copies().stream()
+                .filter(c -> current.stream().anyMatch(m -> m.is(c.server())))
+                .toList();
+        if (stream.now().leader() == null || replicas.stream().allMatch(c -> hasSameMessages(c, replicas.get(0)))) {
+            return;
+        }
+        String description = replicas.stream()
+                .map(c -> Messages.of(c.server()) + " has " + describeMessages(c))
+                .collect(Collectors.joining("; "));
+        if (context.isIdle(stream)) {
+            findings.addStreamProblem(IV209, REPLICAS_DIFFER, stream, current, """
+                    The current replicas differ although none of them changes: %s.""", description);
+        } else {
+            findings.addUnknown(IV209, CheckContext.subject(stream), """
+                    The replicas differ, which is normal while messages arrive; look again when none arrive:
+                    %s.""", description);
+        }
+    }
+
+    private static boolean hasSameMessages(Copy first, Copy second) {
+        return first.messages() == second.messages()
+                && first.lastSequence() == second.lastSequence()
+                && (first.messages() == 0 || first.firstSequence() == second.firstSequence());
+    }
+
+    private static String describeEnd(Copy replica) {
+        return Messages.count(replica.messages(), "message") + " up to sequence " + replica.lastSequence();
+    }
+
+    /** Describes a replica's messages. Omits the first sequence of an empty one, for which 2.9.25 reports 0 or 1. */
+    private static String describeMessages(Copy replica) {
+        return replica.messages() == 0
+                ? "no message, last sequence " + replica.lastSequence()
+                : Messages.count(replica.messages(), "message") + ", " + replica.firstSequence() + " to "
+                        + replica.lastSequence();
+    }
+
+    /**
+     * Checks that a stream receives the messages of its origins. If it has stalled although the origin has a leader,
+     * only a leader change makes it reconnect, and a stream with one replica must be scaled up for that.
+     */
+    static void checkOrigins(CheckContext context, StreamState stream, FindingCollector findings) {
+        boolean hasOneMember = stream.members().size() == 1;
+        String name = ShownWord.of(stream.name());
+        String scaleUpRemedy = ", run `nats stream edit --replicas=3 " + name
+                + "`, and when the stream has them, `nats stream" + " cluster step-down " + name + "`.";
+        for (StreamState.Origin origin : stream.now().origins()) {
+            String text = origin.describe();
+            boolean originHasLeader = context.snapshot().unheard(stream).stream()
+                    .anyMatch(o -> o.name().equals(origin.name()));
+            if (origin.isDisconnected()) {
+                findings.addStreamProblem(
+                        IV211, originHasLeader ? COPYING_STALLED : ORIGIN_UNREACHABLE, stream, List.of(), "%s", text);
+            } else if (origin.isLagging()) {
+                String remedy = hasOneMember ? " If this number does not fall within 5 minutes" + scaleUpRemedy : "";
+                findings.addStreamProblem(IV211, ORIGIN_AHEAD, stream, List.of(), "%s%s", text, remedy);
+            }
+        }
+    }
+
+    /**
+     * Checks that a mirror does not end after its origin. That happens when the origin was restored or recreated, and
+     * nothing is copied until it has passed the mirror. Under load, a mirror that is queried later seems slightly
+     * ahead.
+     */
+    static void checkMirrorNotAhead(CheckContext context, StreamState stream, FindingCollector findings) {
+        StreamState origin = stream.config()
+                .parsed()
+                .mirror()
+                .filter(mirror -> !mirror.isExternal())
+                .flatMap(mirror -> context.snapshot().stream(stream.account(), mirror.name()))
+                .orElse(null);
+        if (origin == null || origin.now().leader() == null) {
+            return;
+        }
+        long mirrorEnd = lastSequence(stream);
+        long originEnd = lastSequence(origin);
+        if (mirrorEnd > originEnd + StreamState.Origin.NORMAL_LAG_LIMIT
+                || (mirrorEnd > originEnd && context.isIdle(origin))) {
+            findings.addStreamProblem(
+                    IV211, ORIGIN_BEHIND, stream, List.of(), """
+                    The stream ends at %s, but `%s`, which it mirrors, ends at %s. So the origin lacks messages, and
+                    nothing is copied before it has passed %s. Keep this copy, and create a mirror under another name
+                    beside it.""", mirrorEnd, origin.name(), originEnd, mirrorEnd);
+        }
+    }
+
+    private static long lastSequence(StreamState stream) {
+        return stream.copy(stream.now().leader()).map(Copy::lastSequence).orElse(0L);
+    }
+
+    /**
+     * Checks that no stream of the baseline has lost messages. A partially observed server may have the missing ones.
+     */
+    static void compareWithBaseline(CheckContext context, FindingCollector findings) {
+        for (StreamState before : Objects.requireNonNull(context.baseline()).streams()) {
+            StreamState current =
+                    context.snapshot().stream(before.account(), before.name()).orElse(null);
+            if (!context.membership().partiallyObserved(before.members()).isEmpty()) {
+                findings.addUnknown(
+                        IV302,
+                        CheckContext.subject(before),
+                        "%sit may have more messages.",
+                        context.uncertaintyPrefix());
+            } else if (current == null) {
+                findings.addStreamProblem(IV301, MESSAGES_LOST, before, List.of(), """
+                        The stream existed before, and no server reports it now.""");
+            } else {
+                current.describeLossSince(before)
+                        .ifPresent(t -> findings.addStreamProblem(IV302, MESSAGES_LOST, before, List.of(), "%s", t));
+                ConsumerChecks.compareWithBaseline(before, current, findings);
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.Census;
+import io.stretchc.language.topology.ServerName;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The intermediate results from which the state, the headline and the next steps are derived.
+ *
+ * @param duplicateProcesses for each name that several processes use, a description of the process that started last
+ */
+record StatusInputs(
+        CheckContext context,
+        MetaStatus meta,
+        List<SiteStatus> sites,
+        List<ServerStatus> servers,
+        List<Problem> problems,
+        List<String> duplicateProcesses,
+        @Nullable SplitBrain splitBrain) {
+    Census census() {
+        return context.census();
+    }
+
+    MembershipView membership() {
+        return context.membership();
+    }
+
+    int streamCount() {
+        return context.snapshot().streams().size();
+    }
+
+    int declaredServerCount() {
+        return context.cluster().servers().size();
+    }
+
+    /** Counts the streams that make the cluster degraded. */
+    long countUnhealthyStreams() {
+        return countStreamsWith(t -> !t.reason().harmless() && !t.reason().unclear());
+    }
+
+    long countCatchingUp() {
+        return countStreamsWith(t -> t.reason().isTransient());
+    }
+
+    /** Returns whether every problem is transient, harmless or inconclusive. */
+    boolean hasNoDegradingProblem() {
+        return problems.stream().map(Problem::reason).allMatch(r -> r.isTransient() || r.harmless() || r.unclear());
+    }
+
+    boolean hasProblem(ProblemKind kind) {
+        return Problem.has(problems, kind);
+    }
+
+    long countStreamsWith(Predicate<Problem> filter) {
+        return Problem.streams(problems, filter);
+    }
+
+    List<ServerName> serversWith(ProblemKind kind) {
+        return Problem.servers(problems, kind);
+    }
+}
