@@ -193,8 +193,8 @@ public record StreamState(
                 return Messages.text("The stream `%s` has %s messages that were not copied yet.%s", name, lag, answer);
             }
             String since = heard == null ? "yet" : "for " + heard.toSeconds() + " s";
-            return Messages.text("""
-                    The stream copies from `%s`, but its leader has not heard of it %s.%s""", name, since, answer);
+            return Messages.text(
+                    "The stream copies from `%s`, but its leader has not heard of it %s.%s", name, since, answer);
         }
     }
 

@@ -104,8 +104,11 @@ public final class BootCheck {
         return partition
                 .metaLeader()
                 .filter(leader -> !partition.snapshot().meta().counts(candidate.name()))
-                .map(leader -> new Decision(Outcome.FENCED, Messages.text("""
-                        It was removed from the cluster: the meta leader `%s` does not list it as a member.""", leader)));
+                .map(leader -> new Decision(
+                        Outcome.FENCED,
+                        Messages.text(
+                                "It was removed from the cluster: the meta leader `%s` does not list it as a member.",
+                                leader)));
     }
 
     /** Stand-ins start one by one, so the candidate's own may not be running yet. */
@@ -113,8 +116,11 @@ public final class BootCheck {
         return partition.servers().stream()
                 .filter(s -> !isStandby && standbys.isStandIn(s) && inSameSite(s.name()) && !outlastedCandidate(s))
                 .findFirst()
-                .map(s -> new Decision(Outcome.FENCED, Messages.text("""
-                        Its site was declared lost while it was down: a stand-in is running for `%s`.""", s.name())));
+                .map(s -> new Decision(
+                        Outcome.FENCED,
+                        Messages.text(
+                                "Its site was declared lost while it was down: a stand-in is running for `%s`.",
+                                s.name())));
     }
 
     private Optional<Decision> waitIfUnsettled(Partition partition) {
@@ -144,8 +150,9 @@ public final class BootCheck {
                 .filter(s -> s.jetstream() == ServerState.JetStream.ENABLED)
                 .filter(s -> isNeighbour(s) && outlastedCandidate(s))
                 .findFirst()
-                .map(s -> new Decision(Outcome.START, Messages.text("""
-                        It is still a member, and `%s` kept running while it was down.""", s.name())));
+                .map(s -> new Decision(
+                        Outcome.START,
+                        Messages.text("It is still a member, and `%s` kept running while it was down.", s.name())));
     }
 
     /** A standby server runs among the survivors: in any site but the one whose name it has. */
@@ -158,8 +165,9 @@ public final class BootCheck {
         return partition
                 .metaLeader()
                 .filter(leader -> !isFailoverVisible(partition) && !otherSiteMayHaveFailedOver(partition))
-                .map(leader -> new Decision(Outcome.START, Messages.text("""
-                        The meta leader `%s` has a quorum and lists it as a member.""", leader)));
+                .map(leader -> new Decision(
+                        Outcome.START,
+                        Messages.text("The meta leader `%s` has a quorum and lists it as a member.", leader)));
     }
 
     /** An arbiter that started meanwhile, or a removed peer of the same site, is the beginning of a failover. */

@@ -46,8 +46,9 @@ public record Configurations(
             return Optional.empty();
         }
         if (differingSettings != null && !differingSettings.isEmpty()) {
-            return Optional.of(Messages.text("""
-                    These settings differ from the compiled configuration `%s`: %s.""", model.file(), differingSettings));
+            return Optional.of(Messages.text(
+                    "These settings differ from the compiled configuration `%s`: %s.",
+                    model.file(), differingSettings));
         }
         if (runningDigest == null || expectedDigest == null || (coversAllSettings && differingSettings != null)) {
             return Optional.empty();

@@ -79,8 +79,15 @@ final class ConsumerChecks {
         int actual = members.size();
         int wanted = consumer.replicas() == 0 ? stream.config().replicas() : consumer.replicas();
         if (actual != wanted && stream.members().size() == stream.config().replicas()) {
-            findings.addConsumerProblem(IV210, stream, consumer, """
-                    %s has %s [member|members] for %s [replica|replicas]: %s.""", name, actual, wanted, members);
+            findings.addConsumerProblem(
+                    IV210,
+                    stream,
+                    consumer,
+                    "%s has %s [member|members] for %s [replica|replicas]: %s.",
+                    name,
+                    actual,
+                    wanted,
+                    members);
         }
         List<Member> stale = members.stream()
                 .filter(m -> context.membership().isStale(m)
@@ -93,8 +100,15 @@ final class ConsumerChecks {
                 .filter(m -> context.membership().isLagging(m) && m.now().lag() > NORMAL_LAG_LIMIT)
                 .toList();
         if (!lagging.isEmpty()) {
-            findings.addStreamProblem(null, CATCHING_UP, stream, lagging, """
-                    %s is more than %s entries behind on %s.""", name, NORMAL_LAG_LIMIT, lagging);
+            findings.addStreamProblem(
+                    null,
+                    CATCHING_UP,
+                    stream,
+                    lagging,
+                    "%s is more than %s entries behind on %s.",
+                    name,
+                    NORMAL_LAG_LIMIT,
+                    lagging);
         }
         checkUnreadMessagesRemoved(stream, consumer, position, findings);
         checkPosition(context, stream, consumer, position, findings);
@@ -114,8 +128,14 @@ final class ConsumerChecks {
                     Messages up to %s are acknowledged in %s, but only messages up to %s were
                     delivered.""", position.ackFloor(), name, position.delivered());
         } else if (consumerEnd > streamEnd && context.isIdle(stream)) {
-            findings.addConsumerProblem(IV210, stream, consumer, """
-                    %s has read up to %s, but the stream ends at %s.""", name, consumerEnd, streamEnd);
+            findings.addConsumerProblem(
+                    IV210,
+                    stream,
+                    consumer,
+                    "%s has read up to %s, but the stream ends at %s.",
+                    name,
+                    consumerEnd,
+                    streamEnd);
         } else if (consumerEnd > streamEnd) {
             findings.addUnknown(IV210, CheckContext.subject(stream, consumer), """
                     %s has read up to %s, but the stream ends at %s, which can be normal while messages

@@ -97,6 +97,10 @@ record FindingCollector(CheckContext context, List<Finding> findings, List<Probl
         addStreamProblem(invariant, kind, stream.account(), stream.name(), context.namesOf(members), sentence);
     }
 
+    /**
+     * Reports a problem of a stream that may be absent from the snapshot. An inconclusive kind gives the verdict {@link
+     * Verdict#UNKNOWN}.
+     */
     void addStreamProblem(
             @Nullable Invariant invariant,
             ProblemKind kind,

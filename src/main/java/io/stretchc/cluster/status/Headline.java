@@ -126,8 +126,8 @@ record Headline(StatusInputs inputs) {
         var parts = new ArrayList<>(List.of(describeServers() + describeMetaLeader()));
         long behind = inputs.countStreamsWith(t -> t.reason() == ProblemKind.LEADER_BEHIND);
         if (behind > 0) {
-            parts.add(text("""
-                    %s [stream is|streams are] led by a copy that lacks messages which another copy has""", behind));
+            parts.add(text(
+                    "%s [stream is|streams are] led by a copy that lacks messages which another copy has", behind));
         }
         int size = inputs.meta().size();
         int membersDown = size
@@ -206,8 +206,7 @@ record Headline(StatusInputs inputs) {
                 .distinct()
                 .toList();
         return text(
-                """
-                streams can be managed for at most 5 more minutes; %s of %s members answer%s""",
+                "streams can be managed for at most 5 more minutes; %s of %s members answer%s",
                 inputs.meta().live(),
                 inputs.meta().size(),
                 stopped.isEmpty() ? "" : "; still stopped: " + Messages.all(stopped));
@@ -224,9 +223,11 @@ record Headline(StatusInputs inputs) {
         String verb = meta.live() == 1 ? "answers" : "answer";
         String partitionNote =
                 partitioned == 0 ? "" : text("; %s more [is|are] alive but cut off from here", partitioned);
-        String leader = meta.leader() == null ? "" : text("""
-                ; `%s` still claims to be the leader, but cannot decide anything""", meta.leader());
-        return text("""
-                %s of %s members %s, %s are needed%s%s""", meta.live(), meta.size(), verb, meta.needed(), partitionNote, leader);
+        String leader = meta.leader() == null
+                ? ""
+                : text("; `%s` still claims to be the leader, but cannot decide anything", meta.leader());
+        return text(
+                "%s of %s members %s, %s are needed%s%s",
+                meta.live(), meta.size(), verb, meta.needed(), partitionNote, leader);
     }
 }

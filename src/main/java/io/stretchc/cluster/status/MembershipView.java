@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 public final class MembershipView {
     private final ClusterModel cluster;
     private final MetaGroup meta;
-    private final SortedMap<String, ServerState> answering = new TreeMap<>();
+    private final SortedMap<String, ServerState> respondingByPeer = new TreeMap<>();
     private final SortedMap<String, ServerState> partners = new TreeMap<>();
     private final List<ServerName> partiallyObserved;
     private final SortedMap<String, ServerModel> declared = new TreeMap<>();
@@ -40,17 +40,18 @@ public final class MembershipView {
         String name = cluster.lone() ? snapshot.cluster() : cluster.name();
         snapshot.servers().stream()
                 .filter(s -> s.cluster().equals(name) && !s.greetedOnly())
-                .forEach(s -> answering.putIfAbsent(s.peer(), s));
+                .forEach(s -> respondingByPeer.putIfAbsent(s.peer(), s));
         snapshot.partners().forEach(s -> partners.putIfAbsent(s.peer(), s));
         partiallyObserved = snapshot.unheard();
-        cluster.all()
-                .forEach(s -> (s.role() == Role.STAND_IN ? standIns : declared)
-                        .putIfAbsent(s.name().peerId(), s));
+        for (ServerModel server : cluster.all().toList()) {
+            SortedMap<String, ServerModel> byPeer = server.role() == Role.STAND_IN ? standIns : declared;
+            byPeer.putIfAbsent(server.name().peerId(), server);
+        }
     }
 
     /** Returns the servers of this cluster that responded, sorted by name. */
     public List<ServerState> answering() {
-        return answering.values().stream()
+        return respondingByPeer.values().stream()
                 .sorted(Comparator.comparing(ServerState::name))
                 .toList();
     }
@@ -112,19 +113,19 @@ public final class MembershipView {
     /** Returns the declared servers that neither responded nor are known to run. */
     public List<ServerName> unreachable() {
         return ServerModel.names(cluster.servers()).stream()
-                .filter(n -> !answering.containsKey(n.peerId()) && !partiallyObserved.contains(n))
+                .filter(n -> !respondingByPeer.containsKey(n.peerId()) && !partiallyObserved.contains(n))
                 .sorted()
                 .toList();
     }
 
     /** Returns a member's server if it responded. */
     public Optional<ServerState> server(Member member) {
-        return Optional.ofNullable(answering.get(member.peer()));
+        return Optional.ofNullable(respondingByPeer.get(member.peer()));
     }
 
     /** Returns a server if it responded. */
     public Optional<ServerState> server(ServerName name) {
-        return Optional.ofNullable(answering.get(name.peerId()));
+        return Optional.ofNullable(respondingByPeer.get(name.peerId()));
     }
 
     /** Returns the members that are alive and whose servers match the predicate. */
@@ -136,7 +137,7 @@ public final class MembershipView {
 
     /** Returns whether a member's server responded and has not disabled JetStream. */
     public boolean isAlive(Member member) {
-        ServerState server = answering.getOrDefault(member.peer(), partners.get(member.peer()));
+        ServerState server = respondingByPeer.getOrDefault(member.peer(), partners.get(member.peer()));
         return server != null && server.jetstream() != ServerState.JetStream.DISABLED;
     }
 
@@ -179,7 +180,7 @@ public final class MembershipView {
      */
     List<ServerName> findPossibleFormerNames(ServerState undeclared) {
         return cluster.servers().stream()
-                .filter(m -> !answering.containsKey(m.name().peerId()))
+                .filter(m -> !respondingByPeer.containsKey(m.name().peerId()))
                 .filter(m -> withoutUniqueTag(m.tags()).equals(withoutUniqueTag(undeclared.tags())))
                 .map(ServerModel::name)
                 .sorted()

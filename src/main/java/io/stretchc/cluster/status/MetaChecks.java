@@ -67,8 +67,13 @@ final class MetaChecks {
                         && s.now().meta() != null
                         && !leader.equals(s.now().meta().leader()));
         if (!dissenting.isEmpty()) {
-            findings.addMetaGroupProblem(IV101, META_VIEWS_DIFFER, dissenting, """
-                    `%s` leads the meta group, but these servers name another leader or none: %s.""", leader, dissenting);
+            findings.addMetaGroupProblem(
+                    IV101,
+                    META_VIEWS_DIFFER,
+                    dissenting,
+                    "`%s` leads the meta group, but these servers name another leader or none: %s.",
+                    leader,
+                    dissenting);
         }
     }
 
@@ -91,20 +96,29 @@ final class MetaChecks {
             return; // members that this topology lacks may belong to a connected cluster
         }
         if (!extra.isEmpty()) {
-            findings.addMetaGroupProblem(IV102, STANDBY_RUNNING, context.namesOf(extra), """
-                    The meta group also counts %s.""", extra);
+            findings.addMetaGroupProblem(
+                    IV102, STANDBY_RUNNING, context.namesOf(extra), "The meta group also counts %s.", extra);
         } else if (absent.isEmpty()
                 && meta.size()
                         != voters.size() + context.membership().partners().size()) {
-            findings.addMetaGroupProblem(IV102, MEMBER_UNKNOWN, List.of(), """
-                    The meta group counts %s members, but the topology has %s.""", meta.size(), voters.size());
+            findings.addMetaGroupProblem(
+                    IV102,
+                    MEMBER_UNKNOWN,
+                    List.of(),
+                    "The meta group counts %s members, but the topology has %s.",
+                    meta.size(),
+                    voters.size());
         }
         List<Member> unknown = extra.stream()
                 .filter(m -> !context.membership().isKnownPeer(m.peer()))
                 .toList();
         if (!unknown.isEmpty()) {
-            findings.addMetaGroupProblem(IV105, MEMBER_UNKNOWN, context.namesOf(unknown), """
-                    The meta group counts members that the topology does not have: %s.""", unknown);
+            findings.addMetaGroupProblem(
+                    IV105,
+                    MEMBER_UNKNOWN,
+                    context.namesOf(unknown),
+                    "The meta group counts members that the topology does not have: %s.",
+                    unknown);
         }
     }
 
@@ -141,8 +155,12 @@ final class MetaChecks {
         List<Member> lagging =
                 meta.members().stream().filter(context.membership()::isLagging).toList();
         if (!lagging.isEmpty()) {
-            findings.addMetaGroupProblem(IV103, META_BEHIND, context.namesOf(lagging), """
-                    These members do not keep up with the leader: %s.""", lagging);
+            findings.addMetaGroupProblem(
+                    IV103,
+                    META_BEHIND,
+                    context.namesOf(lagging),
+                    "These members do not keep up with the leader: %s.",
+                    lagging);
         }
     }
 
@@ -159,8 +177,8 @@ final class MetaChecks {
             int natural = Quorum.of(size);
             if (view.rescue() || (view.quorumNeeded() > 0 && view.quorumNeeded() != natural)) {
                 lowered.add(server.name());
-                numbers = text("""
-                        %s of %s members can decide, and a majority is %s, on""", view.quorumNeeded(), size, natural);
+                numbers = text(
+                        "%s of %s members can decide, and a majority is %s, on", view.quorumNeeded(), size, natural);
             }
         }
         findings.addProblemOfServers(IV104, QUORUM_LOWERED, lowered, numbers + " ");
@@ -174,8 +192,13 @@ final class MetaChecks {
         if (!preferred.isEmpty()
                 && !context.membership().sharesMetaGroup()
                 && context.homeSiteOf(leader).filter(preferred::contains).isEmpty()) {
-            findings.addMetaGroupProblem(IV208, META_LEADER_MISPLACED, List.of(leader), """
-                    `%s` leads the meta group, but its leader belongs in %s.""", leader, preferred);
+            findings.addMetaGroupProblem(
+                    IV208,
+                    META_LEADER_MISPLACED,
+                    List.of(leader),
+                    "`%s` leads the meta group, but its leader belongs in %s.",
+                    leader,
+                    preferred);
         }
     }
 }

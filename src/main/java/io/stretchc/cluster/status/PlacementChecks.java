@@ -102,8 +102,12 @@ final class PlacementChecks {
         List<Member> misplaced =
                 context.membership().filterByServer(stream.members(), s -> !Tag.matches(s.placementTags(), wanted));
         if (!misplaced.isEmpty() && !wanted.equals(Tag.folded(stream.config().placementTags()))) {
-            findings.addConsequence(IV207, stream, """
-                    The stream is declared at %s, but these servers do not match: %s.""", wanted, misplaced);
+            findings.addConsequence(
+                    IV207,
+                    stream,
+                    "The stream is declared at %s, but these servers do not match: %s.",
+                    wanted,
+                    misplaced);
         }
     }
 
@@ -114,8 +118,14 @@ final class PlacementChecks {
         List<Member> misplaced =
                 context.membership().filterByServer(stream.members(), s -> !Tag.matches(s.placementTags(), wanted));
         if (!misplaced.isEmpty() && !wanted.isEmpty()) {
-            findings.addStreamProblem(IV207, WRONG_PLACEMENT, stream, misplaced, """
-                    The stream is placed at %s, but %s [does|do] not have these tags.""", wanted, misplaced);
+            findings.addStreamProblem(
+                    IV207,
+                    WRONG_PLACEMENT,
+                    stream,
+                    misplaced,
+                    "The stream is placed at %s, but %s [does|do] not have these tags.",
+                    wanted,
+                    misplaced);
         }
         List<Member> onTemporaryTags = context.membership()
                 .filterByServer(
@@ -147,8 +157,8 @@ final class PlacementChecks {
         }
         byTag.forEach((tag, members) -> {
             if (members.size() > 1) {
-                findings.addStreamProblem(IV206, TAG_SHARED, stream, members, """
-                        The tag `%s` is shared by %s.""", tag, members);
+                findings.addStreamProblem(
+                        IV206, TAG_SHARED, stream, members, "The tag `%s` is shared by %s.", tag, members);
             }
         });
     }
@@ -165,8 +175,14 @@ final class PlacementChecks {
                                 stream.members(),
                                 s -> context.homeSiteOf(s.name()).equals(preferredSite))
                         .isEmpty()) {
-            findings.addStreamProblem(IV208, LEADER_MISPLACED, stream, List.of(), """
-                    `%s` leads the stream, but its leader belongs in `%s`.""", leader, preferredSite.get());
+            findings.addStreamProblem(
+                    IV208,
+                    LEADER_MISPLACED,
+                    stream,
+                    List.of(),
+                    "`%s` leads the stream, but its leader belongs in `%s`.",
+                    leader,
+                    preferredSite.get());
         }
     }
 
@@ -187,8 +203,13 @@ final class PlacementChecks {
         String summary =
                 text("All %s replicas are in `%s`", replicas, sites.iterator().next());
         if (undeclared && StreamHome.of(stream.config().json()).isPresent()) {
-            findings.addStreamProblem(null, ONE_SITE, stream, List.of(), """
-                    %s, where a plan moved them. `stretchc plan` brings the stream back.""", summary);
+            findings.addStreamProblem(
+                    null,
+                    ONE_SITE,
+                    stream,
+                    List.of(),
+                    "%s, where a plan moved them. `stretchc plan` brings the stream back.",
+                    summary);
         } else if (matchesOtherSites || (undeclared && hasMatchingServerOutside(context, sites, List.of()))) {
             String cause = matchesOtherSites ? "although servers in other sites match its placement" : text("""
                             the only site that matches its placement %s. The topology does not declare the stream, so a

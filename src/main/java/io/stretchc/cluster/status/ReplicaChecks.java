@@ -55,8 +55,13 @@ final class ReplicaChecks {
                 .map(c -> Messages.of(c.server()) + " has " + describeMessages(c))
                 .collect(Collectors.joining("; "));
         if (context.isIdle(stream)) {
-            findings.addStreamProblem(IV209, REPLICAS_DIFFER, stream, current, """
-                    The current replicas differ although none of them changes: %s.""", description);
+            findings.addStreamProblem(
+                    IV209,
+                    REPLICAS_DIFFER,
+                    stream,
+                    current,
+                    "The current replicas differ although none of them changes: %s.",
+                    description);
         } else {
             findings.addUnknown(IV209, CheckContext.subject(stream), """
                     The replicas differ, which is normal while messages arrive; look again when none arrive:
@@ -150,8 +155,12 @@ final class ReplicaChecks {
                         "%sit may have more messages.",
                         context.uncertaintyPrefix());
             } else if (current == null) {
-                findings.addStreamProblem(IV301, MESSAGES_LOST, before, List.of(), """
-                        The stream existed before, and no server reports it now.""");
+                findings.addStreamProblem(
+                        IV301,
+                        MESSAGES_LOST,
+                        before,
+                        List.of(),
+                        "The stream existed before, and no server reports it now.");
             } else {
                 current.describeLossSince(before)
                         .ifPresent(t -> findings.addStreamProblem(IV302, MESSAGES_LOST, before, List.of(), "%s", t));

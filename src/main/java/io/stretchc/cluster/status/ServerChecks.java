@@ -126,8 +126,14 @@ final class ServerChecks {
         if (!others.isEmpty()) {
             List<String> versions =
                     others.stream().map(s -> s.name() + " " + s.version()).toList();
-            findings.addClusterProblem(IV107, VERSIONS_DIFFER, SERVERS, names(others), """
-                    The topology declares nats-server %s, but these servers run others: %s.""", declared, versions);
+            findings.addClusterProblem(
+                    IV107,
+                    VERSIONS_DIFFER,
+                    SERVERS,
+                    names(others),
+                    "The topology declares nats-server %s, but these servers run others: %s.",
+                    declared,
+                    versions);
         }
     }
 
@@ -148,8 +154,13 @@ final class ServerChecks {
                 ProblemKind kind = isDrained ? DRAINED : TAGS_DIFFER;
                 String details = String.join(" and ", parts);
                 findings.addClusterProblem(
-                        IV109, kind, subject(server), List.of(server.name()), """
-                        The server `%s` runs %s.""", server.name(), details);
+                        IV109,
+                        kind,
+                        subject(server),
+                        List.of(server.name()),
+                        "The server `%s` runs %s.",
+                        server.name(),
+                        details);
             }
         }
     }
@@ -160,22 +171,32 @@ final class ServerChecks {
      */
     static void checkStorage(CheckContext context, FindingCollector findings) {
         for (String storage : ServerState.STORAGE_TYPES) {
-            for (ProblemKind reason : List.of(STORAGE_FULL, STORAGE_LOW)) {
-                List<ServerState> filled = context.membership().answering().stream()
-                        .filter(s -> s.now().usage().full(storage) == (reason == STORAGE_FULL)
-                                && s.now().usage().percentUsed(storage) >= ServerState.NEARLY_FULL_PERCENT)
-                        .toList();
-                if (!filled.isEmpty()) {
-                    String details = filled.stream()
-                            .map(s -> Messages.of(s.name()) + " "
-                                    + s.now().usage().percentUsed(storage) + " %")
-                            .collect(Collectors.joining(", "));
-                    findings.addClusterProblem(IV401, reason, SERVERS, names(filled), """
-                            These servers have used most of `max_%s_store`: %s. At the limit, a server stores nothing
-                            more, and leads no stream with `storage: %s`.""", storage, details, storage);
+            var full = new ArrayList<ServerState>();
+            var nearlyFull = new ArrayList<ServerState>();
+            for (ServerState server : context.membership().answering()) {
+                ServerState.Usage usage = server.now().usage();
+                if (usage.full(storage)) {
+                    full.add(server);
+                } else if (usage.percentUsed(storage) >= ServerState.NEARLY_FULL_PERCENT) {
+                    nearlyFull.add(server);
                 }
             }
+            reportStorage(STORAGE_FULL, storage, full, findings);
+            reportStorage(STORAGE_LOW, storage, nearlyFull, findings);
         }
+    }
+
+    private static void reportStorage(
+            ProblemKind kind, String storage, List<ServerState> servers, FindingCollector findings) {
+        if (servers.isEmpty()) {
+            return;
+        }
+        String details = servers.stream()
+                .map(s -> Messages.of(s.name()) + " " + s.now().usage().percentUsed(storage) + " %")
+                .collect(Collectors.joining(", "));
+        findings.addClusterProblem(IV401, kind, SERVERS, names(servers), """
+                These servers have used most of `max_%s_store`: %s. At the limit, a server stores nothing more, and
+                leads no stream with `storage: %s`.""", storage, details, storage);
     }
 
     /** Checks the storage limits of accounts, against which every replica of a stream counts. */
@@ -235,19 +256,11 @@ final class ServerChecks {
                     Since the earlier snapshot, these servers closed routes or gateways that were too slow for them: %s.
                     Each time, messages were lost on the way. Look at the links between the sites.""", slow);
         }
-        List<ServerName> restarted = context.membership()
-                .respondingNames(s -> baseline.server(s.name())
-                        .filter(b -> b.now().started() != null
-                                && !b.now().id().equals(s.now().id()))
-                        .isPresent());
-        long leaderChanges = context.snapshot().streams().stream()
-                .filter(s -> s.now().leader() != null)
-                .filter(s -> context.findInBaseline(s)
-                        .map(b -> b.now().leader())
-                        .filter(l -> !l.equals(s.now().leader()))
-                        .isPresent())
-                .count();
+        List<ServerName> restarted = context.membership().respondingNames(s -> hasRestarted(s, baseline));
         if (!restarted.isEmpty()) {
+            long leaderChanges = context.snapshot().streams().stream()
+                    .filter(s -> hasNewLeader(context, s))
+                    .count();
             findings.addClusterProblem(null, RESTARTED, SERVERS, restarted, """
                     Started again since the earlier snapshot: %s; %s [stream|streams] changed the
                     leader.""", restarted, leaderChanges);
@@ -278,6 +291,21 @@ final class ServerChecks {
         if (!unknown.isEmpty()) {
             findings.addUnknown(IV108, SERVERS, "%s [has|have] not told [its|their] settings.", unknown);
         }
+    }
+
+    private static boolean hasRestarted(ServerState server, ClusterSnapshot baseline) {
+        return baseline.server(server.name())
+                .filter(before -> before.now().started() != null)
+                .filter(before -> !before.now().id().equals(server.now().id()))
+                .isPresent();
+    }
+
+    private static boolean hasNewLeader(CheckContext context, StreamState stream) {
+        ServerName leader = stream.now().leader();
+        ServerName formerLeader = context.findInBaseline(stream)
+                .map(before -> before.now().leader())
+                .orElse(null);
+        return leader != null && formerLeader != null && !leader.equals(formerLeader);
     }
 
     private static String subject(ServerState server) {

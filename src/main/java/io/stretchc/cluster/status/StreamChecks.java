@@ -138,19 +138,29 @@ final class StreamChecks {
                     stream.account(),
                     stream.name(),
                     jetStreamOff,
-                    text("""
-                    No other server has a copy: %s on %s, [whose|each of whose] JetStream is off.""", where, jetStreamOff));
+                    text(
+                            "No other server has a copy: %s on %s, [whose|each of whose] JetStream is off.",
+                            where, jetStreamOff));
         } else if (!partitioned.isEmpty()) {
             findings.addStreamProblem(
                     IV201, REPLICAS_INACCESSIBLE, stream.account(), stream.name(), partitioned, text("""
                     %s [runs, but is|run, but are] cut off from this side: [it|they] can have a copy, and serve clients
                     there.""", partitioned));
         } else if (members.isEmpty()) {
-            findings.addStreamProblem(IV201, NO_REACHABLE_REPLICA, stream, members, """
-                    The meta group knows the stream, but no server that answers has a copy.""");
+            findings.addStreamProblem(
+                    IV201,
+                    NO_REACHABLE_REPLICA,
+                    stream,
+                    members,
+                    "The meta group knows the stream, but no server that answers has a copy.");
         } else {
-            findings.addStreamProblem(IV204, NO_REACHABLE_REPLICA, stream, members, """
-                    The meta group knows the stream, but none of its members answers: %s.""", members);
+            findings.addStreamProblem(
+                    IV204,
+                    NO_REACHABLE_REPLICA,
+                    stream,
+                    members,
+                    "The meta group knows the stream, but none of its members answers: %s.",
+                    members);
         }
     }
 
@@ -167,10 +177,11 @@ final class StreamChecks {
     private static String describeOldestServers(MembershipView membership) {
         TreeMap<ServerVersion, List<ServerName>> serversByVersion = membership.answering().stream()
                 .collect(groupingBy(ServerState::version, TreeMap::new, mapping(ServerState::name, toList())));
-        return serversByVersion.size() < 2
-                ? ""
-                : " " + text("""
-                %s [runs|run] nats-server %s, older than the others.""", serversByVersion.firstEntry().getValue(), serversByVersion.firstKey());
+        if (serversByVersion.size() < 2) {
+            return "";
+        }
+        ServerVersion oldest = serversByVersion.firstKey();
+        return " " + text("%s [runs|run] nats-server %s, older than the others.", serversByVersion.get(oldest), oldest);
     }
 
     static void checkListed(CheckContext context, StreamState stream, FindingCollector findings) {
@@ -198,8 +209,17 @@ final class StreamChecks {
                 .map(c -> Messages.of(c.server()) + " with " + Messages.count(c.messages(), "message"))
                 .reduce((one, other) -> one + ", " + other)
                 .orElse("no copies");
-        findings.addStreamProblem(IV204, NO_LEADER, stream, alive, """
-                %s of %s replicas %s (%s), %s""", alive.size(), members, verb, replicas, cause);
+        findings.addStreamProblem(
+                IV204,
+                NO_LEADER,
+                stream,
+                alive,
+                "%s of %s replicas %s (%s), %s",
+                alive.size(),
+                members,
+                verb,
+                replicas,
+                cause);
         findings.addUnknown(IV209, CheckContext.subject(stream), "The stream has no leader that could tell.");
         List<Member> unreachable =
                 stream.members().stream().filter(context.membership()::silent).toList();
@@ -262,8 +282,7 @@ final class StreamChecks {
                     stream.now().leader() == null ? NO_LEADER : CATCHING_UP,
                     stream,
                     members,
-                    """
-                    The stream is being moved: it has %s members for %s [replica|replicas].""",
+                    "The stream is being moved: it has %s members for %s [replica|replicas].",
                     actual,
                     wanted);
         }
@@ -273,8 +292,7 @@ final class StreamChecks {
         List<Member> stale =
                 stream.members().stream().filter(context.membership()::isStale).toList();
         if (!stale.isEmpty()) {
-            findings.addStreamProblem(IV105, STALE_PEER, stream, stale, """
-                    The stream counts former members: %s.""", stale);
+            findings.addStreamProblem(IV105, STALE_PEER, stream, stale, "The stream counts former members: %s.", stale);
         }
     }
 
@@ -298,8 +316,15 @@ final class StreamChecks {
                     ? "too few to accept anything: " + Quorum.of(total) + " are needed."
                     : (remaining - Quorum.of(total)) + " more may fail.";
             findings.addStreamProblem(
-                    IV203, REPLICA_UNREACHABLE, stream, unreachable, """
-                    %s; %s of %s replicas are left, %s""", cause, remaining, total, tolerance);
+                    IV203,
+                    REPLICA_UNREACHABLE,
+                    stream,
+                    unreachable,
+                    "%s; %s of %s replicas are left, %s",
+                    cause,
+                    remaining,
+                    total,
+                    tolerance);
             // Members that restarted empty never heard from the unreachable ones; those of a new stream have.
             if (stream.now().copies().stream().allMatch(c -> c.lastSequence() == 0)
                     && unreachable.stream().allMatch(m -> m.now().active().isZero())) {
@@ -325,8 +350,13 @@ final class StreamChecks {
                         .isPresent())
                 .toList();
         if (!full.isEmpty()) {
-            findings.addStreamProblem(IV203, REPLICA_STORAGE_FULL, stream, full, """
-                    %s The storage of JetStream is at its limit there, so nothing more is stored.""", describeLag(full));
+            findings.addStreamProblem(
+                    IV203,
+                    REPLICA_STORAGE_FULL,
+                    stream,
+                    full,
+                    "%s The storage of JetStream is at its limit there, so nothing more is stored.",
+                    describeLag(full));
         } else if (!stuck.isEmpty()) {
             findings.addStreamProblem(IV203, REPLICA_STUCK, stream, stuck, """
                     %s It was behind in the earlier snapshot, too, and has received nothing since. Look at the log and

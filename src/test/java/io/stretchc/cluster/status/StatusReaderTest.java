@@ -438,10 +438,14 @@ final class StatusReaderTest {
                 .contains("without JetStream: `us_2`")
                 .doesNotContain("does not answer", "not in the meta group");
         assertThat(status.troubles())
-                .extracting(t -> t.reason() + " " + t.text())
+                .extracting(Problem::reason, Problem::text)
                 .contains(
-                        "OUT_OF_REACH No other server has a copy: its copy is on `us_2`, whose JetStream is off.",
-                        "REPLICA_SILENT `us_2` has its JetStream off; 2 of 3 replicas are left, 0 more may fail.");
+                        tuple(
+                                ProblemKind.REPLICAS_INACCESSIBLE,
+                                "No other server has a copy: its copy is on `us_2`, whose JetStream is off."),
+                        tuple(
+                                ProblemKind.REPLICA_UNREACHABLE,
+                                "`us_2` has its JetStream off; 2 of 3 replicas are left, 0 more may fail."));
         assertThat(status.next()).extracting(NextStep::text).noneMatch(t -> t.contains("backup"));
     }
 
