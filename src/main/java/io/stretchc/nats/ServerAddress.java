@@ -49,8 +49,9 @@ public record ServerAddress(String host, int port, boolean tls) {
         return Messages.plain(withoutCredentials(url));
     }
 
+    /** Removes everything between the scheme and the last {@code @}, since a password may contain any character. */
     static String withoutCredentials(String url) {
-        return url.replaceFirst("^([^/]*://)?[^/]*@", "$1");
+        return url.replaceFirst("^(\\s*\\w+://)?.*@", "$1");
     }
 
     /** Returns the user and password, or the token, inside a URL; null if there is none. */

@@ -67,4 +67,12 @@ class ServerAddressTest {
         assertThat(new Login(urls, "u", "p").urls()).isEqualTo(urls);
         assertThat(new Login(urls, "u", "p").toString()).contains("nats://h1, nats://h2");
     }
+
+    @Test
+    void passwordWithASlashIsNotShown() {
+        assertThat(ServerAddress.shown("nats://user:sec/ret@h1:4222")).doesNotContain("sec/ret");
+        assertThatThrownBy(() -> ServerAddress.of("nats://user:sec/ret@h1:4222"))
+                .message()
+                .doesNotContain("sec/ret");
+    }
 }
