@@ -31,8 +31,8 @@ public final class Connector {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(4);
 
     /**
-     * How long nats-server waits for credentials by default. It can answer later ones with the same error as wrong ones,
-     * so only a prompt rejection that repeats counts as wrong credentials.
+     * How long nats-server waits for credentials by default. It can answer later ones with the same error as wrong
+     * ones, so only a prompt rejection that repeats counts as wrong credentials.
      */
     private static final Duration DEFAULT_AUTH_TIMEOUT = Duration.ofSeconds(2);
 

@@ -55,8 +55,8 @@ final class AccountLister {
     record Result(StreamCollector replicas, StreamListing listed) {}
 
     /**
-     * Lists the streams of all accounts. Streams can be created and deleted meanwhile, so if the listings and the replicas
-     * disagree, both are read once more.
+     * Lists the streams of all accounts. Streams can be created and deleted meanwhile, so if the listings and the
+     * replicas disagree, both are read once more.
      *
      * @param respondingPeers the peer ids of the servers that responded; null to skip the requests for single streams
      */
@@ -101,8 +101,8 @@ final class AccountLister {
     }
 
     /**
-     * Corrects the later listing for streams that were created or deleted while the replicas were read. A stream that is
-     * only on the later one need not have had a replica yet; one that is only on the earlier one was deleted since.
+     * Corrects the later listing for streams that were created or deleted while the replicas were read. A stream that
+     * is only on the later one need not have had a replica yet; one that is only on the earlier one was deleted since.
      */
     private static void reconcile(
             SortedMap<String, SortedSet<String>> earlier,
@@ -141,9 +141,9 @@ final class AccountLister {
     }
 
     /**
-     * Asks why no server reports a replica of these streams. Servers reply at once for a stream that they have but do not
-     * serve, as after a downgrade (2.12.15). For a stream without a replica the request times out, so each further batch
-     * must be earned by one offline stream.
+     * Asks why no server reports a replica of these streams. Servers reply at once for a stream that they have but do
+     * not serve, as after a downgrade (2.12.15). For a stream without a replica the request times out, so each further
+     * batch must be earned by one offline stream.
      */
     private SortedMap<String, String> findOfflineReasons(String account, List<String> streams) {
         var reasons = new TreeMap<String, String>();

@@ -175,8 +175,8 @@ record JetStreamReader(
     }
 
     /**
-     * Reads the pages after the first. Accounts that are created or deleted meanwhile shift the pages, so paging restarts
-     * if accounts are missing at the end.
+     * Reads the pages after the first. Accounts that are created or deleted meanwhile shift the pages, so paging
+     * restarts if accounts are missing at the end.
      *
      * @param accounts the accounts read so far, to which the others are added
      * @return whether all accounts were read
@@ -290,8 +290,9 @@ record JetStreamReader(
     }
 
     /**
-     * Requests RAFTZ for the meta group if it has no reachable leader (followers name a dead one for some seconds), or has
-     * entries that are not in a Raft snapshot yet. Returns a missing node otherwise, and up to 2.9, which lack RAFTZ.
+     * Requests RAFTZ for the meta group if it has no reachable leader (followers name a dead one for some seconds), or
+     * has entries that are not in a Raft snapshot yet. Returns a missing node otherwise, and up to 2.9, which lack
+     * RAFTZ.
      */
     private JsonNode readMetaRaftGroup(ServerState server, JsonNode meta, List<ServerName> responding, Instant deadline)
             throws QueryFault {

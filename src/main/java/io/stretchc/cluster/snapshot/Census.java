@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param missing expected servers that did not respond
  * @param strangers servers of this cluster that the topology does not declare; empty without a topology
  * @param doubles names that more than one process uses; their peers take these processes for one member
- * @param foreignClusters clusters that responded instead of this one, or that only share its addresses; the empty name stands
- *     for servers outside any cluster
+ * @param foreignClusters clusters that responded instead of this one, or that only share its addresses; the empty name
+ *     stands for servers outside any cluster
  * @param connected other clusters that are connected to this one by gateways or leaf nodes
  * @param cutOff servers of this cluster that accept connections but are not reachable through it
  * @param claims all servers that claim to be the meta leader
@@ -59,7 +59,8 @@ public record Census(
     /**
      * Takes the census of a snapshot.
      *
-     * @param expectedServers the expected servers; null without a topology, in which case only unconnected clusters are foreign
+     * @param expectedServers the expected servers; null without a topology, in which case only unconnected clusters are
+     *     foreign
      */
     public static Census of(ClusterSnapshot snapshot, @Nullable Roll expectedServers) {
         String cluster = expectedServers == null ? snapshot.cluster() : expectedServers.cluster();

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * Something that an observation could not see. Create gaps with the factory methods, and test them with {@link #kind},
- * {@link #isAboutServer} and {@link #isAboutAccount}: snapshot files store the kind as a prefix of the subject, and only
- * this class knows that encoding.
+ * {@link #isAboutServer} and {@link #isAboutAccount}: snapshot files store the kind as a prefix of the subject, and
+ * only this class knows that encoding.
  *
  * @param subject what could not be seen, for display, such as {@code account ORDERS} or {@code server us_1}
  * @param reason why, for display

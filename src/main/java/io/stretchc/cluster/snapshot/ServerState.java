@@ -166,8 +166,8 @@ public record ServerState(
      * @param routes the servers to which it has a route
      * @param gateways the clusters to which it has a gateway connection
      * @param leafNodes the servers that are connected to it as leaf nodes; null if unknown
-     * @param certificateExpiry when the first of its certificates expires, RFC 3339; null if it has none, or if its version
-     *     does not report that (before 2.11.12, 2.12.4 and 2.14.0)
+     * @param certificateExpiry when the first of its certificates expires, RFC 3339; null if it has none, or if its
+     *     version does not report that (before 2.11.12, 2.12.4 and 2.14.0)
      * @param slowLinkCount how many routes and gateways it has closed as slow consumers since it started
      * @param roundTrips the round-trip times of its routes; empty if ROUTEZ was not requested
      */

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a stopped server may start without an operator. It needs one of two kinds of evidence that it is still
- * a member, and no partition may contradict it:
+ * Decides whether a stopped server may start without an operator. It needs one of two kinds of evidence that it is
+ * still a member, and no partition may contradict it:
  *
  * <ul>
  *   <li>A server of its own site lists it as a member, and has been running since before it stopped. The site then was

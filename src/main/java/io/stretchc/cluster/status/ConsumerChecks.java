@@ -166,7 +166,9 @@ final class ConsumerChecks {
         }
     }
 
-    /** Checks that durable consumers still exist and that no ack floor has regressed, which would cause redeliveries. */
+    /**
+     * Checks that durable consumers still exist and that no ack floor has regressed, which would cause redeliveries.
+     */
     static void compareWithBaseline(StreamState baseline, StreamState stream, FindingCollector findings) {
         for (ConsumerState before : baseline.consumers()) {
             if (!before.durable()) {

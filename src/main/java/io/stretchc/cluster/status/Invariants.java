@@ -18,8 +18,8 @@ import java.util.List;
  *       {@link #STREAM_CHECKS}. Ask {@link MembershipView} whether a member is reachable or current; the flags that
  *       leaders report are stale for minutes after a crash. If the snapshot lacks a value, add it to the records in
  *       {@code cluster.snapshot}, read it in {@code cluster.observe}, and describe it in {@code snapshot.schema.json}.
- *   <li>Report to {@link FindingCollector} with a {@link ProblemKind}. A new kind needs a wire name, a position in the order of
- *       severity, and an entry in {@code status.schema.json}.
+ *   <li>Report to {@link FindingCollector} with a {@link ProblemKind}. A new kind needs a wire name, a position in the
+ *       order of severity, and an entry in {@code status.schema.json}.
  *   <li>Pass the {@link Invariant} that is violated, or null for a warning. A new invariant needs a page in {@code
  *       src/docs/codes}, whose last section is the remedy. Its category decides whether plans must establish it; also
  *       review {@link Invariant#moving} and {@link Expectation}.

@@ -252,7 +252,9 @@ final class StreamChecks {
                         server -> server.now().usage().full(stream.config().storage()));
     }
 
-    /** Checks the number of members. Too many mean a move in progress; too few, that no server was found for the rest. */
+    /**
+     * Checks the number of members. Too many mean a move in progress; too few, that no server was found for the rest.
+     */
     static void checkReplicaCount(CheckContext context, StreamState stream, FindingCollector findings) {
         List<Member> members = stream.members();
         int wanted = stream.config().replicas();

@@ -33,8 +33,8 @@ public record Survey(ResolvedTopology topology, List<Partition> partitions, List
     }
 
     /**
-     * The cluster as seen from the first partition that was not declared lost. Servers of other partitions appear in it as
-     * partitioned: running, with nothing known about their state.
+     * The cluster as seen from the first partition that was not declared lost. Servers of other partitions appear in it
+     * as partitioned: running, with nothing known about their state.
      */
     public ClusterSnapshot snapshot() {
         if (partitions.size() == 1) {

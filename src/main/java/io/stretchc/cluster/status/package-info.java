@@ -25,8 +25,8 @@
  * <h2>Partitions</h2>
  *
  * <p>A {@link Survey} has one snapshot for each {@link Partition} that this machine can reach. {@link
- * PartitionComparison} detects a {@link SplitBrain} in it, and {@link BootCheck} decides from it whether a stopped server
- * may start. Neither is one of the checks above.
+ * PartitionComparison} detects a {@link SplitBrain} in it, and {@link BootCheck} decides from it whether a stopped
+ * server may start. Neither is one of the checks above.
  */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.cluster.status;
