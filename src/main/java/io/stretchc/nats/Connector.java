@@ -68,7 +68,7 @@ public final class Connector {
                 Connection connection = errors.outcome.get();
                 LOG.debug(
                         "Connected to {} in {} ms",
-                        Messages.plain(connection.getServerInfo().getServerName()),
+                        Messages.plain(String.valueOf(connection.getServerInfo().getServerName())),
                         Duration.ofNanos(System.nanoTime() - start).toMillis());
                 return connection;
             } catch (InterruptedException e) {

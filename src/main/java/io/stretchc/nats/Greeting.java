@@ -59,7 +59,7 @@ public record Greeting(
     }
 
     static Greeting failed(String url, Failure failure) {
-        return new Greeting(url, null, /* verifies= */ false, failure);
+        return new Greeting(url, null, /* requiresClientCertificate= */ false, failure);
     }
 
     /** Describes the failure in a few words; empty if there is none. */

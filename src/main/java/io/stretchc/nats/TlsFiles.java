@@ -17,7 +17,7 @@ public record TlsFiles(
         @Nullable String name,
         boolean first) {
     /** No files: TLS is used only if the server or the address asks for it. */
-    public static final TlsFiles NONE = new TlsFiles(null, null, null, null, /* first= */ false);
+    public static final TlsFiles NONE = new TlsFiles(null, null, null, null, false);
 
     /** Returns whether any option is set, which requests an encrypted connection. */
     public boolean isRequested() {

@@ -109,8 +109,8 @@ final class AccountLister {
             SortedMap<String, SortedSet<String>> later,
             StreamCollector replicas) {
         later.forEach((account, names) -> {
-            SortedSet<String> withReplica = replicas.streamNames(account);
-            SortedSet<String> listedEarlier = earlier.getOrDefault(account, names);
+            Set<String> withReplica = replicas.streamNames(account);
+            Set<String> listedEarlier = earlier.getOrDefault(account, names);
             names.removeIf(name -> !withReplica.contains(name) && !listedEarlier.contains(name));
             names.addAll(listedEarlier.stream().filter(withReplica::contains).toList());
         });

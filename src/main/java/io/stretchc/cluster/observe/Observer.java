@@ -17,12 +17,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -184,9 +184,14 @@ public final class Observer {
 
     /** Returns the distinct servers that sent a greeting but did not reply to the ping. */
     private static List<Doorkeeper> findUnanswered(List<Doorkeeper> greetings, List<ServerState> responding) {
-        var ids = new TreeSet<>(Set.of(""));
-        responding.forEach(a -> ids.add(a.now().id()));
-        return greetings.stream().filter(d -> ids.add(d.id())).toList();
+        var byId = new LinkedHashMap<String, Doorkeeper>();
+        for (Doorkeeper greeting : greetings) {
+            if (!greeting.id().isEmpty()) {
+                byId.putIfAbsent(greeting.id(), greeting);
+            }
+        }
+        responding.forEach(server -> byId.remove(server.now().id()));
+        return List.copyOf(byId.values());
     }
 
     /**

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Configurations(
         SortedMap<String, String> digests, Map<ServerName, List<String>> differences, boolean coversAllSettings) {
-    public static final Configurations UNKNOWN = new Configurations(new TreeMap<>(), Map.of(), /* whole= */ false);
+    public static final Configurations UNKNOWN =
+            new Configurations(new TreeMap<>(), Map.of(), /* coversAllSettings= */ false);
     private static final int SHORT_DIGEST_LENGTH = "sha256:".length() + 12;
 
     /**

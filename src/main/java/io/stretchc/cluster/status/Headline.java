@@ -113,11 +113,12 @@ record Headline(StatusInputs inputs) {
             return text(", `%s` leads the meta group of %s", meta.leader(), meta.size());
         }
         List<ServerName> empty = inputs.membership().respondingNames(ServerState::emptyVoter);
-        return empty.isEmpty() || meta.live() == meta.size()
-                ? text("""
+        if (empty.isEmpty() || meta.live() == meta.size()) {
+            return text("""
                 , the meta group has no leader although %s of %s members answer and %s are enough (an election takes up
-                to 20 s)""", meta.live(), meta.size(), meta.needed())
-                : text("""
+                to 20 s)""", meta.live(), meta.size(), meta.needed());
+        }
+        return text("""
                 , the meta group has no leader: %s came back empty, and such votes count only when all %s members
                 vote""", empty, meta.size());
     }

@@ -23,7 +23,7 @@ import java.util.List;
  *   <li>Pass the {@link Invariant} that is violated, or null for a warning. A new invariant needs a page in {@code
  *       src/docs/codes}, whose last section is the remedy. Its category decides whether plans must establish it; also
  *       review {@link Invariant#moving} and {@link Expectation}.
- *   <li>Add a case to {@code InvariantsTest}.
+ *   <li>Add a case to {@code HealthChecksTest}.
  * </ol>
  */
 public final class Invariants {

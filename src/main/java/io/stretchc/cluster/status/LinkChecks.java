@@ -60,11 +60,8 @@ final class LinkChecks {
         var missingRoutes = new ArrayList<String>();
         var servers = new TreeSet<ServerName>();
         for (ServerName server : running) {
-            for (ServerName other : running.tailSet(server, false)) {
-                boolean hasReport = routes.containsKey(server) || routes.containsKey(other);
-                if (hasReport
-                        && !routes.getOrDefault(server, Set.of()).contains(other.text())
-                        && !routes.getOrDefault(other, Set.of()).contains(server.text())) {
+            for (ServerName other : running.tailSet(server, /* inclusive= */ false)) {
+                if (isRouteMissing(routes, server, other)) {
                     missingRoutes.add(server + " - " + other);
                     servers.addAll(List.of(server, other));
                 }
@@ -84,6 +81,13 @@ final class LinkChecks {
                     sites.size() == 1 ? "site" : "sites",
                     sites);
         }
+    }
+
+    /** Returns whether at least one of two servers reports its routes, and neither lists the other. */
+    private static boolean isRouteMissing(Map<ServerName, Set<String>> routes, ServerName first, ServerName second) {
+        return (routes.containsKey(first) || routes.containsKey(second))
+                && !routes.getOrDefault(first, Set.of()).contains(second.text())
+                && !routes.getOrDefault(second, Set.of()).contains(first.text());
     }
 
     static void checkGateways(CheckContext context, FindingCollector findings) {

@@ -6,8 +6,8 @@
  * <ol>
  *   <li>A {@link CheckContext} bundles the topology, the snapshot and optional earlier snapshots. Its {@link
  *       MembershipView} decides which servers are reachable, lagging or removed.
- *   <li>{@link Invariants}, the entry point, runs every check. Checks are static methods, grouped by subject in the
- *       classes named {@code *Checks}. A check reports only what is wrong, to a {@link Findings} collector.
+ *   <li>{@link HealthChecks}, the entry point, runs every check. Checks are static methods, grouped by subject in the
+ *       classes named {@code *Checks}. A check reports only what is wrong, to a {@link FindingCollector} collector.
  *   <li>{@code stretchc verify} and the end of each plan ({@link Expectation}) read the results as {@link Finding}s.
  *       {@code stretchc status} and the metrics read them as {@link Problem}s, from which {@link StatusReader} derives
  *       the {@link ClusterState}, a headline and the {@link NextStep}s.
@@ -17,10 +17,10 @@
  *
  * <p>A check normally reports one defect under two names. The {@link Invariant} is the rule that is violated, such as
  * IV203, "All replicas are current"; every invariant gets a {@link Verdict}, even if nothing is wrong. The {@link
- * ProblemKind} is the symptom, such as {@link ProblemKind#CATCHING_UP} or {@link ProblemKind#NO_ROOM}, and decides
+ * ProblemKind} is the symptom, such as {@link ProblemKind#CATCHING_UP} or {@link ProblemKind#REPLICA_STORAGE_FULL}, and decides
  * whether the cluster counts as degraded. The relation is many-to-many, and is stated where a check reports. A warning
  * has a kind but no invariant, so it cannot fail {@code verify}. A consequence of another problem has an invariant but
- * no kind, so {@code status} does not repeat it. {@link Invariants} explains how to add a check.
+ * no kind, so {@code status} does not repeat it. {@link HealthChecks} explains how to add a check.
  *
  * <h2>Partitions</h2>
  *

@@ -496,7 +496,11 @@ final class HealthChecksTest {
         digests.remove("servers/us_2.conf");
 
         List<Finding> findings = Invariants.judge(new CheckContext(
-                World.TOPOLOGY, world.look(), null, null, new Configurations(digests, Map.of(), /* whole= */ false)));
+                World.TOPOLOGY,
+                world.look(),
+                null,
+                null,
+                new Configurations(digests, Map.of(), /* coversAllSettings= */ false)));
 
         assertThat(describe(findings, Verdict.BROKEN))
                 .contains("IV108 server us_1: The server runs the configuration sha256:111111111111, but the compiled"
@@ -511,9 +515,9 @@ final class HealthChecksTest {
         World world = World.healthy();
         var differences = new HashMap<ServerName, List<String>>();
         World.TOPOLOGY.backbone().servers().forEach(s -> differences.put(s.name(), List.of()));
-        var same = new Configurations(new TreeMap<>(), Map.copyOf(differences), /* whole= */ false);
+        var same = new Configurations(new TreeMap<>(), Map.copyOf(differences), /* coversAllSettings= */ false);
         differences.put(new ServerName("us_1"), List.of("max_payload", "cluster.pool_size"));
-        var other = new Configurations(new TreeMap<>(), differences, /* whole= */ true);
+        var other = new Configurations(new TreeMap<>(), differences, /* coversAllSettings= */ true);
 
         assertThat(evaluate(world, same)).noneMatch(f -> f.verdict() != Verdict.HOLDS);
         assertThat(describe(evaluate(world, other), Verdict.BROKEN))
