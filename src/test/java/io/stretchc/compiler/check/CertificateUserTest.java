@@ -10,7 +10,7 @@ class CertificateUserTest {
     private static final String USER = "accounts: [{ name: APP, users: [{ user: \"CN=app\" }] }]\n";
 
     @Test
-    void aUserNeedsNoPasswordWhereCertificatesAreMapped() {
+    void userWithoutPasswordIsReportedUnlessCertificatesAreMapped() {
         assertThat(Findings.of(USER + tls("verify_and_map: true"), Code.AC106)).isEmpty();
         assertThat(Findings.messages(USER + tls("verify: true"), Code.AC106))
                 .containsExactly("The user `CN=app` has no password, so anybody who gives this name is let in.");

@@ -7,7 +7,7 @@ import io.stretchc.language.diag.Severity;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Settings that clusters commonly have are no errors: neither secrets nor generated already. */
+/** Settings that clusters commonly have must not be mistaken for secrets or for generated settings. */
 class CommonSettingsTest {
     @ParameterizedTest
     @ValueSource(
@@ -24,7 +24,7 @@ class CommonSettingsTest {
                 "http: \"127.0.0.1:9222\", client_advertise: \"nats.example.com:4222\"",
                 "leafnodes: { remotes: [{ url: \"tls://hub.example.com:7422\", credentials: /etc/nats/hub.creds, account: APP }] }"
             })
-    void theyAreTaken(String settings) {
+    void commonExtraSettingsCauseNoError(String settings) {
         String topology = Topologies.STRETCH
                 .replace("2.10.27", "2.12.15")
                 .replaceAll(", monitor: \\d+", "")

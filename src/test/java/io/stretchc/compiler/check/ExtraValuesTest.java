@@ -30,7 +30,7 @@ class ExtraValuesTest {
                 "jetstream: { cipher: des }",
                 "trace: { all: true }"
             })
-    void aValueThatKeepsAServerFromStartingIsAnError(String extra) {
+    void extraValueThatKeepsAServerFromStartingIsAnError(String extra) {
         assertThat(Topologies.codes(TOPOLOGY.formatted(extra))).containsOnlyOnce(Code.TP109);
     }
 
@@ -46,7 +46,7 @@ class ExtraValuesTest {
                 "lame_duck_duration: 5m, lame_duck_grace_period: 2m",
                 "jetstream: { cipher: AES, max_outstanding_catchup: 64MB }"
             })
-    void aValueThatServersAcceptIsNoFinding(String extra) {
+    void extraValueThatServersAcceptIsNotReported(String extra) {
         assertThat(Topologies.codes(TOPOLOGY.formatted(extra))).doesNotContain(Code.TP109);
     }
 }

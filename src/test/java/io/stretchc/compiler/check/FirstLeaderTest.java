@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class FirstLeaderTest {
     @Test
-    void upTo211AClusterStartsAloneAsLongAsItsOwnVotesAreMoreThanHalf() {
+    void upTo211AClusterElectsItsFirstLeaderAloneIfItHasAMajorityOfExpectedPeers() {
         assertThat(Findings.of(topology("2.11.17", 3, 0, 2), Code.NW108)).isEmpty();
         assertThat(Findings.messages(topology("2.11.17", 3, 0, 3), Code.NW108))
                 .singleElement()
@@ -21,17 +21,19 @@ class FirstLeaderTest {
     }
 
     @Test
-    void from212OnAnyAddressBeyondTheRoutesMakesItWaitForOthers() {
+    void from212AFullMeshWithGatewayAddressesCannotElectItsFirstLeaderAlone() {
         assertThat(Findings.messages(topology("2.12.0", 6, 0, 2), Code.NW108))
                 .singleElement()
                 .asString()
                 .contains("With 6 routes and 2 gateway addresses", "needs 8 votes", "has 6 voters");
-        assertThat(Findings.of(seeds(topology("2.12.0", 6, 0, 2)), Code.NW108)).isEmpty();
+        assertThat(Findings.of(withSeedRoutes(topology("2.12.0", 6, 0, 2)), Code.NW108))
+                .isEmpty();
     }
 
     @Test
-    void serversWithoutJetStreamCountUntilAllHaveBeenSeen() {
-        assertThat(Findings.of(seeds(topology("2.11.17", 2, 3, 1)), Code.NW108)).isEmpty();
+    void serversWithoutJetStreamCountAsExpectedPeersUntilAllHaveBeenSeen() {
+        assertThat(Findings.of(withSeedRoutes(topology("2.11.17", 2, 3, 1)), Code.NW108))
+                .isEmpty();
         assertThat(Findings.messages(topology("2.11.17", 2, 3, 1), Code.NW108))
                 .singleElement()
                 .asString()
@@ -39,11 +41,11 @@ class FirstLeaderTest {
     }
 
     @Test
-    void aClusterWithoutGatewaysNeedsNoOther() {
+    void clusterWithoutGatewayAddressesElectsItsFirstLeaderAlone() {
         assertThat(Findings.of(topology("2.12.0", 3, 0, 0), Code.NW108)).isEmpty();
     }
 
-    private static String seeds(String topology) {
+    private static String withSeedRoutes(String topology) {
         return topology.replace("full_mesh", "seeds, seeds_per_site: 4");
     }
 

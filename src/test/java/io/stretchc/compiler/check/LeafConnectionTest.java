@@ -10,7 +10,7 @@ class LeafConnectionTest {
     private static final String USERS = "accounts: [{ name: APP, users: [{ user: app, password: { env: P } }] }]";
 
     @Test
-    void anOpenLeafListenerTakesAnybodyInUpToTwoEleven() {
+    void upTo211ALeafListenerWithAnAccountIsReportedAsOpenToAnyone() {
         String yaml = topology("2.11.17", USERS, "");
 
         assertThat(Findings.messages(yaml, Code.AC106))
@@ -21,7 +21,7 @@ class LeafConnectionTest {
     }
 
     @Test
-    void fromTwoTwelveOnALeafClusterWithoutAnNkeyIsRefused() {
+    void from212ALeafClusterWithoutAnNkeyCannotConnect() {
         String yaml = topology("2.12.0", USERS, "");
 
         assertThat(Findings.of(yaml, Code.AC106)).isEmpty();
@@ -31,7 +31,7 @@ class LeafConnectionTest {
     }
 
     @Test
-    void anNkeyOrAUserForThoseWithoutCredentialsLetsItIn() {
+    void from212ALeafClusterConnectsWithAnNkeyOrANoAuthUser() {
         assertThat(Findings.of(topology("2.12.15", USERS, ", nkey_file: leaf.conf"), Code.NW106))
                 .isEmpty();
         String open = topology("2.12.15", USERS + "\nno_auth_user: app", "");
@@ -43,7 +43,7 @@ class LeafConnectionTest {
     }
 
     @Test
-    void anOperatorWantsACredentialsFileOnEveryVersion() {
+    void operatorModeRequiresACredentialsFileForLeafRemotes() {
         String operator = "operator: { include: operator.conf }";
 
         assertThat(Findings.messages(topology("2.10.27", operator, ", nkey_file: leaf.conf"), Code.NW106))
@@ -55,7 +55,7 @@ class LeafConnectionTest {
     }
 
     @Test
-    void tlsOnOneEndOnlyDoesNotConnect() {
+    void leafConnectionWithTlsOnOnlyOneEndIsReported() {
         String tls = USERS + "\ntls: { leaf: { cert_file: c, key_file: k } }";
 
         assertThat(Findings.messages(topology("2.11.17", tls, ""), Code.NW106))

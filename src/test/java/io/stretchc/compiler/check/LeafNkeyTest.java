@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** nats-server takes the seed itself as a remote's nkey, never a file (2.10.8 to 2.15), so the file is included. */
 class LeafNkeyTest {
     @Test
-    void theSeedOfALeafConnectionNeedsTwoTenEight() {
+    void nkeyOfALeafRemoteRequiresVersion2108() {
         assertThat(Findings.messages(topology("2.10.7", "leaf-nkey.conf"), Code.TP107))
                 .singleElement()
                 .asString()
@@ -18,7 +18,7 @@ class LeafNkeyTest {
     }
 
     @Test
-    void theIncludedSeedIsGivenByARelativePath() {
+    void nkeyFileOfALeafRemoteMustBeARelativePath() {
         assertThat(Findings.messages(topology("2.10.27", "/etc/leaf-nkey.conf"), Code.TP109))
                 .singleElement()
                 .asString()

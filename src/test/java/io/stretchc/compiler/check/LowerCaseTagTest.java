@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** nats-server converts tags and the unique prefix to lower case wherever they appear. */
 class LowerCaseTagTest {
     @Test
-    void everyPlaceOfATagIsLookedAt() {
+    void upperCaseTagIsReportedWhereverItIsDeclared() {
         String yaml = """
                 cluster: { name: C, server_version: 2.12.15, unique_tag: "Unique:" }
                 sites:

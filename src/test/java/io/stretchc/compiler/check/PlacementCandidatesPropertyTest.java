@@ -18,6 +18,7 @@ import io.stretchc.language.topology.UniqueTag;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,7 +34,7 @@ class PlacementCandidatesPropertyTest {
             List.of("unique:1", "unique:2"),
             List.of("a", "!jetstream", "unique:2"));
 
-    private static final List<List<String>> WANTED = List.of(
+    private static final List<List<String>> PLACEMENT_TAGS = List.of(
             List.of(),
             List.of("a"),
             List.of("a", "b"),
@@ -44,18 +45,18 @@ class PlacementCandidatesPropertyTest {
             List.of("Unique:2", "a"));
 
     @Test
-    void streamsFindExactlyAsManyServersAsTheServerWouldTake() {
+    void maxReplicasEqualsTheLargestPeerGroupThatNatsServerWouldSelect() {
         for (List<String> one : SERVER_TAGS) {
             for (List<String> two : SERVER_TAGS) {
                 for (List<String> three : SERVER_TAGS) {
                     List<ServerModel> servers = List.of(server("s1", one), server("s2", two), server("s3", three));
-                    for (List<String> wanted : WANTED) {
-                        var placement = new Placement(new PlacementName("p"), wanted, null, List.of());
+                    for (List<String> placementTags : PLACEMENT_TAGS) {
+                        var placement = new Placement(new PlacementName("p"), placementTags, null, List.of());
                         var candidates = PlacementCandidates.of(cluster(servers), placement);
 
                         assertThat(candidates.maxReplicas())
-                                .as("%s %s %s, wanted %s", one, two, three, wanted)
-                                .isEqualTo(most(servers, wanted));
+                                .as("%s %s %s, wanted %s", one, two, three, placementTags)
+                                .isEqualTo(largestPeerGroup(servers, placementTags));
                     }
                 }
             }
@@ -66,63 +67,65 @@ class PlacementCandidatesPropertyTest {
      * The size of the largest group in which every member matches and, if the unique tag is in force, no two members
      * have the same value.
      */
-    private static int most(List<ServerModel> servers, List<String> wanted) {
-        boolean unique = wanted.stream().noneMatch(w -> bare(w).startsWith("unique:"));
-        int most = 0;
+    private static int largestPeerGroup(List<ServerModel> servers, List<String> placementTags) {
+        boolean unique =
+                placementTags.stream().noneMatch(w -> withoutNegation(w).startsWith("unique:"));
+        int largest = 0;
         for (int subset = 0; subset < 1 << servers.size(); subset++) {
             var values = new HashSet<String>();
             int size = 0;
-            boolean legal = true;
+            boolean valid = true;
             for (int i = 0; i < servers.size(); i++) {
                 if ((subset & (1 << i)) != 0) {
                     List<String> tags = servers.get(i).tags().stream()
-                            .map(PlacementCandidatesPropertyTest::lower)
+                            .map(PlacementCandidatesPropertyTest::lowerCase)
                             .toList();
                     size++;
-                    legal &= matches(tags, wanted)
-                            && (!unique
-                                    || tags.stream()
-                                            .filter(t -> t.startsWith("unique:"))
-                                            .findFirst()
-                                            .map(values::add)
-                                            .orElse(false));
+                    valid &= matches(tags, placementTags);
+                    if (unique) {
+                        valid &= tags.stream()
+                                .filter(tag -> tag.startsWith("unique:"))
+                                .findFirst()
+                                .map(values::add)
+                                .orElse(false);
+                    }
                 }
             }
-            most = legal ? Math.max(most, size) : most;
+            largest = valid ? Math.max(largest, size) : largest;
         }
-        return most;
+        return largest;
     }
 
-    private static boolean matches(List<String> tags, List<String> wanted) {
+    private static boolean matches(List<String> tags, List<String> placementTags) {
         return !tags.contains("!jetstream")
-                && wanted.stream().allMatch(w -> tags.contains(bare(w)) != w.startsWith("!"));
+                && placementTags.stream().allMatch(w -> tags.contains(withoutNegation(w)) != w.startsWith("!"));
     }
 
-    private static String bare(String wanted) {
-        return lower(wanted.startsWith("!") ? wanted.substring(1) : wanted);
+    private static String withoutNegation(String placementTags) {
+        return lowerCase(placementTags.startsWith("!") ? placementTags.substring(1) : placementTags);
     }
 
-    private static String lower(String text) {
-        return text.toLowerCase(java.util.Locale.ROOT);
+    private static String lowerCase(String text) {
+        return text.toLowerCase(Locale.ROOT);
     }
 
     private static ClusterModel cluster(List<ServerModel> servers) {
-        ClusterModel c = BASE;
+        ClusterModel base = BASE;
         return new ClusterModel(
-                c.name(),
-                c.domain(),
-                c.version(),
-                new UniqueTag("unique:", false),
-                c.directory(),
+                base.name(),
+                base.domain(),
+                base.version(),
+                new UniqueTag("unique:", /* generated= */ false),
+                base.directory(),
                 servers,
                 List.of(),
                 List.of(),
-                c.access(),
+                base.access(),
                 null,
                 null,
-                c.tls(),
+                base.tls(),
                 List.of(),
-                c.path());
+                base.path());
     }
 
     private static final ClusterModel BASE =
@@ -136,16 +139,16 @@ class PlacementCandidatesPropertyTest {
                 new SiteName("s"),
                 "127.0.0.1",
                 "0.0.0.0",
-                false,
+                /* advertise= */ false,
                 Ports.USUAL,
                 "./" + name,
                 Monitoring.USUAL,
                 Limits.NONE,
-                true,
+                /* votes= */ true,
                 null,
                 new ArrayList<>(tags),
                 Setting.Block.EMPTY,
                 BASE.path(),
-                false);
+                /* doubtful= */ false);
     }
 }

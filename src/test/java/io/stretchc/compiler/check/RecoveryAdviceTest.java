@@ -9,21 +9,21 @@ import org.junit.jupiter.api.Test;
 /** The advice for a lost site concerns the technique that the topology declares. */
 class RecoveryAdviceTest {
     @Test
-    void declaredStandInsAreAskedForWhereRescueWouldDo() {
-        assertThat(advice("2.15.1", "stand_ins"))
+    void declaredStandInRecoveryRequiresStandInsEvenIfRescueIsAvailable() {
+        assertThat(remedy("2.15.1", "stand_ins"))
                 .isEqualTo("Declare stand-ins in a site other than `a` for `a_1`, `a_2`.");
         assertThat(Findings.of(topology("2.15.1", "auto"), Code.QM102)).isEmpty();
     }
 
     @Test
-    void upToTwoElevenAsManyStandInsAsVotesAreMissingWillDo() {
-        assertThat(advice("2.11.17", "stand_ins"))
+    void upTo211TheRemedyIsOneStandbyForEachMissingVote() {
+        assertThat(remedy("2.11.17", "stand_ins"))
                 .isEqualTo("Declare 1 stand-in in a site other than `a` for any of `a_1`, `a_2`.");
-        assertThat(advice("2.11.17", "auto")).startsWith("Declare 1 arbiter in a site other than `a`");
+        assertThat(remedy("2.11.17", "auto")).startsWith("Declare 1 arbiter in a site other than `a`");
     }
 
     @Test
-    void arbitersBesideEnoughStandInsCanGo() {
+    void remedyIsToRemoveArbitersIfStandInsRestoreTheQuorum() {
         String topology = topology("2.12.15", "auto")
                 + "    arbiters: [{ name: b_3, host: h5 }]\n"
                 + "    stand_ins: [{ for: a_1, host: h6 }, { for: a_2, host: h7 }]\n";
@@ -35,7 +35,7 @@ class RecoveryAdviceTest {
                         + " restore the quorum.");
     }
 
-    private static String advice(String version, String recovery) {
+    private static String remedy(String version, String recovery) {
         return Findings.of(topology(version, recovery), Code.QM102).get(0).fix();
     }
 

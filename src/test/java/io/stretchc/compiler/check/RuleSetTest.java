@@ -11,24 +11,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RuleSetTest {
     @Test
-    void acceptedFindingsAreKeptApart() {
-        RuleSet.Result verdict = check(Topologies.STRETCH);
+    void acceptedFindingsAreSeparatedFromReportedOnes() {
+        RuleSet.Result result = check(Topologies.STRETCH);
 
-        assertThat(verdict.diagnostics()).isEmpty();
-        assertThat(verdict.accepted()).extracting(Diagnostic::code).contains(Code.NW201, Code.QM101);
+        assertThat(result.diagnostics()).isEmpty();
+        assertThat(result.accepted()).extracting(Diagnostic::code).contains(Code.NW201, Code.QM101);
     }
 
     @Test
     void anErrorCannotBeAccepted() {
-        RuleSet.Result verdict =
+        RuleSet.Result result =
                 check(Topologies.STRETCH.replace("name: us_2,", "name: us_1,").replace("code: QM101", "code: TP101"));
 
-        assertThat(verdict.diagnostics()).extracting(Diagnostic::code).contains(Code.TP101, Code.TP111);
-        assertThat(verdict.accepted()).extracting(Diagnostic::code).doesNotContain(Code.TP101);
+        assertThat(result.diagnostics()).extracting(Diagnostic::code).contains(Code.TP101, Code.TP111);
+        assertThat(result.accepted()).extracting(Diagnostic::code).doesNotContain(Code.TP101);
     }
 
     @Test
-    void aReasonMayHaveSeveralLines() {
+    void reasonOfAnAcceptedFindingMayHaveSeveralLines() {
         String yaml = Topologies.STRETCH.replace(
                 "  - { code: QM101, reason: Two sites of three. }\n",
                 "  - code: QM101\n    reason: |\n      Two sites of three.\n      A third is planned.\n");
@@ -38,7 +38,7 @@ class RuleSetTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\\u0007", "\\n", "\\x7f", "\\u0085", "\\uFFFE"})
-    void aControlCharacterAnywhereElseIsRefused(String escape) {
+    void controlCharacterOutsideFreeTextIsRejected(String escape) {
         for (String field : new String[] {"name: us_1", "store_dir: ./data/{server}", "user: app", "\"ha:2\""}) {
             String value = field.contains(": ") ? field.substring(field.indexOf(": ") + 2) : field;
             String text = value.replace("\"", "");
@@ -53,7 +53,7 @@ class RuleSetTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"US_1", "us.1", "us-1", "_us", "1"})
-    void namesOfServersMayHaveDotsAndDashes(String name) {
+    void serverNameMayContainDotsAndDashes(String name) {
         assertThat(Topologies.codes(Topologies.STRETCH.replace("name: us_1,", "name: " + name + ",")))
                 .doesNotContain(Code.TP102);
     }
@@ -61,14 +61,14 @@ class RuleSetTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"\"us 1\"", ".us", "-us", "us*", "us>", "us/1", "\"us\\\\1\"", "\"$us\"", "ü", "\"..\"", "🦊"})
-    void namesOfServersHaveNothingElse(String name) {
+    void serverNameWithOtherCharactersIsRejected(String name) {
         assertThat(Topologies.codes(Topologies.STRETCH.replace("name: us_1,", "name: " + name + ",")))
                 .contains(Code.TP102);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a.example", "10.0.0.1", "\"::1\"", "\"fe80::1%eth0\"", "node_1", "a.example."})
-    void hostsAreNamesOrAddresses(String host) {
+    void hostMayBeANameOrAnIpAddress(String host) {
         assertThat(Topologies.codes(Topologies.STRETCH.replace("host: 127.0.0.1", "host: " + host)))
                 .doesNotContain(Code.NW104);
     }
@@ -76,7 +76,7 @@ class RuleSetTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"\"a b\"", "a.example:4222", "nats://a", "a/b", "-a", "\"[::1]\"", "\"a\\\"\"", "ä.example"})
-    void hostsAreNothingElse(String host) {
+    void hostThatIsNeitherANameNorAnIpAddressIsRejected(String host) {
         assertThat(Topologies.codes(Topologies.STRETCH.replace("host: 127.0.0.1", "host: " + host)))
                 .contains(Code.NW104);
     }

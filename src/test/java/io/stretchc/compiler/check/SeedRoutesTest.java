@@ -11,15 +11,15 @@ import org.junit.jupiter.api.Test;
  */
 class SeedRoutesTest {
     @Test
-    void theAdviceIsTheFewestRoutesThatAreSafe() {
-        assertThat(fix("2.11.17", 6, 2)).contains(" 6 routes are safe.");
-        assertThat(fix("2.11.17", 5, 2)).contains(" 4 routes are safe.");
-        assertThat(fix("2.12.0", 6, 2)).contains(" 4 routes are safe.");
-        assertThat(fix("2.12.0", 5, 2)).contains(" 3 routes are safe.");
+    void remedyNamesTheFewestRoutesThatPreventSplitBrain() {
+        assertThat(remedy("2.11.17", 6, 2)).contains(" 6 routes are safe.");
+        assertThat(remedy("2.11.17", 5, 2)).contains(" 4 routes are safe.");
+        assertThat(remedy("2.12.0", 6, 2)).contains(" 4 routes are safe.");
+        assertThat(remedy("2.12.0", 5, 2)).contains(" 3 routes are safe.");
     }
 
     @Test
-    void whatIsAdvisedIsSafeAndOneRouteFewerIsNot() {
+    void splitBrainIsReportedExactlyBelowTheSafeNumberOfRoutes() {
         for (String version : new String[] {"2.11.17", "2.12.0"}) {
             for (int servers = 3; servers <= 9; servers++) {
                 for (int seeds = 1; seeds <= servers; seeds++) {
@@ -34,7 +34,7 @@ class SeedRoutesTest {
     }
 
     @Test
-    void addressesOfGatewaysCountLikeRoutes() {
+    void gatewayAddressesCountLikeRoutesTowardsExpectedPeers() {
         String gateway = "gateway: { clusters: [{ name: OTHER, hosts: [a:1, b:1, c:1] }, { name: C, hosts: [d:1] }] }";
 
         assertThat(Findings.of(topology("2.11.17", 5, 2, gateway), Code.NW103)).isEmpty();
@@ -45,7 +45,7 @@ class SeedRoutesTest {
                         "With 2 seed routes and 3 gateway addresses", "expects a meta group of 5", "in which 3 votes");
     }
 
-    private static String fix(String version, int servers, int seeds) {
+    private static String remedy(String version, int servers, int seeds) {
         return Findings.of(topology(version, servers, seeds, ""), Code.NW103)
                 .get(0)
                 .fix();

@@ -10,28 +10,28 @@ import org.junit.jupiter.api.Test;
 /** Streams with the server's own subjects: events are allowed, the API only without acknowledgements. */
 class ServerSubjectsTest {
     @Test
-    void eventsOfJetStreamAndOfAccountsCanBeStored() {
-        refused("$JS.EVENT.ADVISORY.>", "").isEmpty();
-        refused("$SYS.ACCOUNT.*.CONNECT", "").isEmpty();
-        refused("orders.*", "").isEmpty();
-        refused("*", "").isEmpty();
+    void streamMayStoreJetStreamAndAccountEvents() {
+        assertThatFindings("$JS.EVENT.ADVISORY.>", "").isEmpty();
+        assertThatFindings("$SYS.ACCOUNT.*.CONNECT", "").isEmpty();
+        assertThatFindings("orders.*", "").isEmpty();
+        assertThatFindings("*", "").isEmpty();
     }
 
     @Test
-    void whatMeetsTheApiNeedsAStreamThatAcknowledgesNothing() {
+    void subjectThatOverlapsServerSubjectsRequiresNoAck() {
         for (String subject : List.of("$JS.API.>", "$JS.>", "$SYS.REQ.>", "$NRG.x", "*.orders", ">")) {
-            refused(subject, "").hasSize(1);
-            refused(subject, ", no_ack: true").isEmpty();
+            assertThatFindings(subject, "").hasSize(1);
+            assertThatFindings(subject, ", no_ack: true").isEmpty();
         }
     }
 
     @Test
-    void allSubjectsTakeOneReplica() {
-        refused(">", ", no_ack: true, replicas: 3")
+    void streamOnAllSubjectsMayHaveOnlyOneReplica() {
+        assertThatFindings(">", ", no_ack: true, replicas: 3")
                 .containsExactly("The stream `S` stores all subjects with 3 replicas, but nats-server allows one.");
     }
 
-    private static ListAssert<String> refused(String subject, String more) {
+    private static ListAssert<String> assertThatFindings(String subject, String more) {
         return assertThat(Findings.messages("""
                 cluster: { name: C, server_version: 2.12.15 }
                 streams: [{ name: S, account: APP, subjects: ["%s"]%s }]

@@ -8,37 +8,41 @@ import org.junit.jupiter.api.Test;
 /** Two servers of one machine cannot use the same port, whatever names the machine has. */
 class SharedMachineTest {
     @Test
-    void aServerThatListensEverywhereTakesThePortOfEveryLoopbackAddress() {
-        assertThat(clashes("{ host: 127.0.0.1 }", "{ host: 127.0.0.2, listen: 127.0.0.2 }"))
+    void wildcardListenerConflictsWithEveryLoopbackAddress() {
+        assertThat(countPortConflicts("{ host: 127.0.0.1 }", "{ host: 127.0.0.2, listen: 127.0.0.2 }"))
                 .isEqualTo(2);
-        assertThat(clashes("{ host: 127.0.0.1, listen: 127.0.0.1 }", "{ host: 127.0.0.2, listen: 127.0.0.2 }"))
+        assertThat(countPortConflicts(
+                        "{ host: 127.0.0.1, listen: 127.0.0.1 }", "{ host: 127.0.0.2, listen: 127.0.0.2 }"))
                 .isZero();
     }
 
     @Test
-    void aListenAddressTellsWhichMachineItIs() {
-        assertThat(clashes("{ host: a.example, listen: 10.1.0.5 }", "{ host: b.example, listen: 10.1.0.5 }"))
+    void listenAddressIdentifiesTheMachine() {
+        assertThat(countPortConflicts("{ host: a.example, listen: 10.1.0.5 }", "{ host: b.example, listen: 10.1.0.5 }"))
                 .isEqualTo(2);
-        assertThat(clashes("{ host: 10.1.0.5 }", "{ host: b.example, listen: 10.1.0.5 }"))
+        assertThat(countPortConflicts("{ host: 10.1.0.5 }", "{ host: b.example, listen: 10.1.0.5 }"))
                 .isEqualTo(2);
-        assertThat(clashes("{ host: a.example, listen: 10.1.0.5 }", "{ host: a.example, listen: 10.1.0.6 }"))
+        assertThat(countPortConflicts("{ host: a.example, listen: 10.1.0.5 }", "{ host: a.example, listen: 10.1.0.6 }"))
                 .isZero();
     }
 
     @Test
-    void loopbackOfTwoMachinesIsNotOne() {
-        assertThat(clashes("{ host: a.example, listen: 127.0.0.1 }", "{ host: b.example, listen: 127.0.0.1 }"))
+    void loopbackListenersOnDifferentHostsDoNotConflict() {
+        assertThat(countPortConflicts(
+                        "{ host: a.example, listen: 127.0.0.1 }", "{ host: b.example, listen: 127.0.0.1 }"))
                 .isZero();
-        assertThat(clashes("{ host: a.example }", "{ host: b.example }")).isZero();
+        assertThat(countPortConflicts("{ host: a.example }", "{ host: b.example }"))
+                .isZero();
     }
 
     @Test
-    void aHostNameIsComparedWithoutCaseAndFinalDot() {
-        assertThat(clashes("{ host: a.example }", "{ host: A.Example. }")).isEqualTo(2);
+    void hostNamesAreComparedIgnoringCaseAndFinalDot() {
+        assertThat(countPortConflicts("{ host: a.example }", "{ host: A.Example. }"))
+                .isEqualTo(2);
     }
 
     @Test
-    void theMessageNamesTheSharedAddress() {
+    void portConflictMessageNamesTheSharedAddress() {
         assertThat(Findings.messages(
                         topology("{ host: a.example, listen: 10.1.0.5 }", "{ host: b.example, listen: 10.1.0.5 }"),
                         Code.NW101))
@@ -48,7 +52,7 @@ class SharedMachineTest {
                                 + " same machine `10.1.0.5`.");
     }
 
-    private static int clashes(String one, String two) {
+    private static int countPortConflicts(String one, String two) {
         return Findings.of(topology(one, two), Code.NW101).size();
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** A clustered server expects a meta group of at least two, and alone never elects a leader (2.9 to 2.15). */
 class SingleVoterTest {
     @Test
-    void oneVoterAmongOthersIsNotMerelyFragile() {
+    void singleVoterInAClusterIsReportedAsNeverElectingALeader() {
         assertThat(Findings.messages(topology("{ name: a_1 }, { name: a_2, jetstream: false }", ""), Code.QM105))
                 .singleElement()
                 .asString()
@@ -24,7 +24,7 @@ class SingleVoterTest {
     }
 
     @Test
-    void aServerWithoutAnyOtherWorksAsLongAsItLasts() {
+    void standaloneServerIsReportedAsWorkingWithoutRedundancy() {
         assertThat(Findings.messages(topology("{ name: a_1 }", ""), Code.QM105))
                 .singleElement()
                 .asString()
@@ -32,7 +32,7 @@ class SingleVoterTest {
     }
 
     @Test
-    void whatOnlyAClusterUsesIsNotHeldAgainstIt() {
+    void standaloneServerUsesNoRoutePortAndRejectsExtraClusterSettings() {
         String leaf = "\nleaf_clusters: [{ name: L, domain: l, servers: [{ name: l_1, ports: { client: 4223 } }] }]";
 
         assertThat(Findings.of(topology("{ name: a_1 }", "") + leaf, Code.NW101))

@@ -11,27 +11,27 @@ import org.junit.jupiter.api.Test;
 /** Compares the overlap of subjects with its definition: there is a message subject that both match. */
 class SubjectTriePropertyTest {
     /** All message subjects of up to four tokens; a third letter represents every token that no subject names. */
-    private static final List<String[]> MESSAGES = split(words(List.of("a", "b", "c"), 4));
+    private static final List<String[]> MESSAGES = split(allSubjects(List.of("a", "b", "c"), 4));
 
-    private static final List<String> SUBJECTS = words(List.of("a", "b", "*", ">"), 3).stream()
+    private static final List<String> SUBJECTS = allSubjects(List.of("a", "b", "*", ">"), 3).stream()
             .filter(SubjectRules::isValidSubject)
             .toList();
 
     @Test
-    void findsAnOverlapExactlyWhereSomeMessageMatchesBoth() {
-        for (String taken : SUBJECTS) {
+    void twoSubjectsOverlapIfAndOnlyIfSomeMessageMatchesBoth() {
+        for (String stored : SUBJECTS) {
             var trie = new SubjectTrie<String>();
-            trie.add(taken, taken);
-            for (String asked : SUBJECTS) {
-                assertThat(trie.findOverlap(asked) != null)
-                        .as("%s and %s", taken, asked)
-                        .isEqualTo(overlap(taken, asked));
+            trie.add(stored, stored);
+            for (String query : SUBJECTS) {
+                assertThat(trie.findOverlap(query) != null)
+                        .as("%s and %s", stored, query)
+                        .isEqualTo(hasCommonMessage(stored, query));
             }
         }
     }
 
     @Test
-    void findsAnOverlapAmongMany() {
+    void trieFindsAnOverlapAmongSeveralStoredSubjects() {
         for (long seed = 0; seed < 3_000; seed++) {
             var random = new Random(seed);
             var trie = new SubjectTrie<String>();
@@ -43,21 +43,21 @@ class SubjectTriePropertyTest {
                     all.add(subject);
                 }
             }
-            String asked = SUBJECTS.get(random.nextInt(SUBJECTS.size()));
-            String found = trie.findOverlap(asked);
+            String query = SUBJECTS.get(random.nextInt(SUBJECTS.size()));
+            String found = trie.findOverlap(query);
 
             assertThat(found != null)
-                    .as("seed %d: %s among %s", seed, asked, all)
-                    .isEqualTo(all.stream().anyMatch(s -> overlap(s, asked)));
-            assertThat(found == null || overlap(Objects.requireNonNull(found), asked))
+                    .as("seed %d: %s among %s", seed, query, all)
+                    .isEqualTo(all.stream().anyMatch(s -> hasCommonMessage(s, query)));
+            assertThat(found == null || hasCommonMessage(Objects.requireNonNull(found), query))
                     .isTrue();
         }
     }
 
-    private static boolean overlap(String one, String other) {
-        String[] a = one.split("\\.");
-        String[] b = other.split("\\.");
-        return MESSAGES.stream().anyMatch(m -> matches(a, m) && matches(b, m));
+    private static boolean hasCommonMessage(String one, String other) {
+        String[] firstTokens = one.split("\\.");
+        String[] secondTokens = other.split("\\.");
+        return MESSAGES.stream().anyMatch(m -> matches(firstTokens, m) && matches(secondTokens, m));
     }
 
     private static boolean matches(String[] subject, String[] message) {
@@ -75,7 +75,7 @@ class SubjectTriePropertyTest {
         return subject.length == message.length;
     }
 
-    private static List<String> words(List<String> tokens, int longest) {
+    private static List<String> allSubjects(List<String> tokens, int longest) {
         var all = new ArrayList<String>(tokens);
         List<String> last = tokens;
         for (int length = 2; length <= longest; length++) {

@@ -10,34 +10,34 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every cluster of one to three sites with none to three servers each, without reserves. */
+/** Checks every cluster of one to three sites with zero to three servers each. */
 class SurvivalPropertyTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
-    void aSiteIsMissedExactlyWhereItsLossLeavesNoQuorumAndNoMeans(String version) {
-        everyCluster(sizes -> {
-            int all = sum(sizes);
-            var missed = new ArrayList<String>();
+    void siteIsReportedIfAndOnlyIfItsLossLeavesNoQuorumAndNoRecovery(String version) {
+        forEveryCluster(sizes -> {
+            int voters = sum(sizes);
+            var expectedSites = new ArrayList<String>();
             for (int i = 0; i < sizes.size(); i++) {
-                int alive = all - sizes.get(i);
-                boolean lost = sizes.get(i) > 0 && 2 * alive <= all;
-                boolean rescued = version.startsWith("2.15") && alive > 0;
+                int survivors = voters - sizes.get(i);
+                boolean lost = sizes.get(i) > 0 && 2 * survivors <= voters;
+                boolean rescued = version.startsWith("2.15") && survivors > 0;
                 if (lost && !rescued) {
-                    missed.add("`s" + i + "`");
+                    expectedSites.add("`s" + i + "`");
                 }
             }
 
             List<String> reported = Findings.messages(yaml(version, sizes, 1), Code.QM102);
-            assertThat(reported).as("%s", sizes).hasSameSizeAs(missed);
-            for (int i = 0; i < missed.size(); i++) {
-                assertThat(reported.get(i)).contains(missed.get(i));
+            assertThat(reported).as("%s", sizes).hasSameSizeAs(expectedSites);
+            for (int i = 0; i < expectedSites.size(); i++) {
+                assertThat(reported.get(i)).contains(expectedSites.get(i));
             }
         });
     }
 
     @Test
-    void anEvenNumberOfVotersIsReportedFromFourOnAndTooFewBelowThree() {
-        everyCluster(sizes -> {
+    void voterCountIsReportedIfBelowThreeOrEven() {
+        forEveryCluster(sizes -> {
             int voters = sum(sizes);
             String yaml = yaml("2.10.27", sizes, 1);
 
@@ -48,8 +48,8 @@ class SurvivalPropertyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5})
-    void aStreamThatOneSiteCouldHoldWhollyIsReported(int replicas) {
-        everyCluster(sizes -> {
+    void streamWhoseReplicasCouldAllBeInOneSiteIsReported(int replicas) {
+        forEveryCluster(sizes -> {
             int servers = sum(sizes);
             boolean placed = servers >= replicas;
             boolean inOne = replicas == 1 || sizes.stream().anyMatch(s -> s >= replicas);
@@ -64,10 +64,14 @@ class SurvivalPropertyTest {
     }
 
     @Test
-    void enoughArbitersElsewhereMakeUpForASiteWhereTheyStillCount() {
+    void arbitersInAnotherSiteCoverASiteLossOnVersionsThatCountTheirVotes() {
         for (int arbiters = 0; arbiters <= 4; arbiters++) {
             for (String version : List.of("2.10.27", "2.12.8", "2.12.15")) {
-                int needed = version.equals("2.10.27") ? 1 : version.equals("2.12.8") ? 3 : Integer.MAX_VALUE;
+                int needed = switch (version) {
+                    case "2.10.27" -> 1;
+                    case "2.12.8" -> 3;
+                    default -> Integer.MAX_VALUE;
+                };
                 List<Diagnostic> found = Findings.of(withArbiters(version, arbiters), Code.QM102);
 
                 assertThat(found.stream().anyMatch(d -> d.message().contains("`s0`")))
@@ -89,7 +93,7 @@ class SurvivalPropertyTest {
         void holds(List<Integer> sizes);
     }
 
-    private static void everyCluster(Property property) {
+    private static void forEveryCluster(Property property) {
         for (int sites = 1; sites <= 3; sites++) {
             for (int code = 0; code < Math.pow(4, sites); code++) {
                 var sizes = new ArrayList<Integer>();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** {@code sync_interval} was introduced in 2.10, and its default changed with it. */
 class SyncIntervalTest {
     @Test
-    void arbitersAndStandInsAreCheckedLikeServers() {
+    void syncIntervalOfStandbysRequiresVersion210() {
         assertThat(Findings.of(topology("2.9.10"), Code.TP107))
                 .extracting(d -> d.span().line())
                 .containsExactly(4, 5);
@@ -16,7 +16,7 @@ class SyncIntervalTest {
     }
 
     @Test
-    void theDefaultIsOneMinuteInTwoNine() {
+    void defaultSyncIntervalIsOneMinuteOn29AndTwoMinutesLater() {
         assertThat(Findings.messages(topology("2.9.10"), Code.DU101))
                 .singleElement()
                 .asString()

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** A placement tag that starts with the unique prefix disables the unique tag (all versions). */
 class UniquePrefixTest {
     @Test
-    void anExcludingTagSwitchesUniquenessOffToo() {
+    void excludingTagWithTheUniquePrefixDisablesTheUniqueTag() {
         assertThat(Findings.messages(topology("!unique:s_1", ""), Code.PL102))
                 .singleElement()
                 .asString()
@@ -17,7 +17,7 @@ class UniquePrefixTest {
     }
 
     @Test
-    void aServerThatTakesNoStreamsIsNoPlaceForThem() {
+    void serverWithTheNoJetStreamTagIsNotAPlacementCandidate() {
         assertThat(Findings.of(topology("ha:1", ""), Code.PL103)).isEmpty();
         assertThat(Findings.messages(topology("ha:1", ", \"!jetstream\""), Code.PL103))
                 .singleElement()

@@ -6,10 +6,10 @@ import io.stretchc.Topologies;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Without an address to announce, nats-server announces every address of its machine (2.9 to 2.15). */
+/** Without an address to advertise, nats-server advertises every address of its machine (2.9 to 2.15). */
 class AdvertiseTest {
     @Test
-    void everyListenerThatOthersAreToldOfAnnouncesTheHost() {
+    void advertiseAppliesToClientRouteLeafGatewayAndWebSocketListeners() {
         String text = server("advertise: true");
 
         assertThat(text)
@@ -22,13 +22,13 @@ class AdvertiseTest {
     }
 
     @Test
-    void nothingIsAnnouncedUnlessAskedFor() {
+    void nothingIsAdvertisedByDefault() {
         assertThat(server("jetstream: true")).doesNotContain("advertise");
         assertThat(server("advertise: false")).doesNotContain("advertise");
     }
 
     @Test
-    void aServerMayDifferFromTheDefaultsAndReservesFollowThem() {
+    void advertiseDefaultAppliesToStandbysAndCanBeOverriddenByAServer() {
         var files = Topologies.compile(topology("advertise: true", "advertise: false"));
 
         assertThat(files.get("C/servers/a_1.conf")).contains("client_advertise");

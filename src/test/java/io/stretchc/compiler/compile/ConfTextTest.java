@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfTextTest {
     /** Fragments with a meaning in nats-server's grammar, Jinja, YAML or UTF-8. */
-    private static final List<String> NASTY = List.of(
+    private static final List<String> SPECIAL_FRAGMENTS = List.of(
             "\"",
             "\\",
             "\\\\",
@@ -69,44 +69,44 @@ class ConfTextTest {
             "a");
 
     @Test
-    void anEmptyTextIsAnEmptyString() {
+    void emptyTextIsQuotedAsAnEmptyString() {
         assertThat(ConfText.quoted("")).isEqualTo("\"\"");
     }
 
     @Test
-    void everyCharacterOfTheFirstPlaneReadsBack() {
+    void everyBmpCharacterSurvivesQuoting() {
         for (char c = 0; c < Character.MAX_VALUE; c++) {
             if (!Character.isSurrogate(c)) {
-                readsBack("a" + c + "b");
+                assertRoundTrip("a" + c + "b");
             }
         }
     }
 
     @Test
-    void everyPairOfNastyPiecesReadsBack() {
-        for (String a : NASTY) {
-            for (String b : NASTY) {
-                readsBack(a + b);
+    void everyPairOfSpecialFragmentsSurvivesQuoting() {
+        for (String a : SPECIAL_FRAGMENTS) {
+            for (String b : SPECIAL_FRAGMENTS) {
+                assertRoundTrip(a + b);
             }
         }
     }
 
     @Test
-    void randomMixesOfNastyPiecesReadBack() {
+    void randomMixesOfSpecialFragmentsSurviveQuoting() {
         for (long seed = 0; seed < 20_000; seed++) {
             var random = new Random(seed);
             var text = new StringBuilder();
             int pieces = random.nextInt(20);
             for (int i = 0; i < pieces; i++) {
-                text.append(NASTY.get(random.nextInt(NASTY.size())));
+                text.append(SPECIAL_FRAGMENTS.get(random.nextInt(SPECIAL_FRAGMENTS.size())));
             }
-            readsBack(text.toString());
+            assertRoundTrip(text.toString());
         }
     }
 
     @Test
     void aQuotedTextStaysOnOneLineAndHasNoControlCharacter() {
-        for (String piece : NASTY) {
+        for (String piece : SPECIAL_FRAGMENTS) {
             assertThat(ConfText.quoted(piece).chars().noneMatch(Character::isISOControl))
                     .as("%s", ConfText.quoted(piece))
                     .isTrue();
@@ -114,23 +114,23 @@ class ConfTextTest {
     }
 
     @Test
-    void plainTextStaysReadable() {
+    void printableTextIsNotEscaped() {
         assertThat(ConfText.quoted("region:emea-west/$x {a} 中🦊")).isEqualTo("\"region:emea-west/$x {a} 中🦊\"");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a\"b", "a\nb", "a\u0000b", "\u0085"})
-    void aNameThatNoQuotesCanHoldIsABug(String name) {
+    void nameWithAQuoteOrControlCharacterThrows(String name) {
         assertThatThrownBy(() -> ConfText.quotedName(name)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"APP", "my account", "$SYS", "a\\b", "a'b", "include", "{x}", "中"})
-    void anyOtherNameStandsInQuotesAsItIs(String name) {
+    void printableNameIsQuotedWithoutEscapes(String name) {
         assertThat(ConfText.quotedName(name)).isEqualTo('"' + name + '"');
     }
 
-    private static void readsBack(String text) {
+    private static void assertRoundTrip(String text) {
         String quoted = ConfText.quoted(text);
         assertThat(ReferenceStringLexer.quoted(quoted)).as("%s", quoted).isEqualTo(text);
     }

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigCompilerTest {
     @Test
-    void everyServerReserveAccountFileAndContextIsAFile() {
+    void compileWritesAFileForEachServerStandbyAndContextAndForTheAccounts() {
         assertThat(Topologies.compile(Topologies.STRETCH).keySet())
                 .containsExactly(
                         "STRETCH/accounts.conf",
@@ -43,9 +44,9 @@ class ConfigCompilerTest {
                         "STRETCH/servers/us_3.conf");
     }
 
-    /** nats-server 2.10.27 and 2.15.3 then change the subject where the client is connected. */
+    /** nats-server 2.10.27 and 2.15.3 apply the mappings of the server that the client is connected to. */
     @Test
-    void serversOfASiteWithMappingsOfItsOwnHaveTheAccountsThemselves() {
+    void serversOfASiteWithItsOwnMappingsEmbedTheAccounts() {
         Map<String, String> files = Topologies.compile("""
                 format: 1
                 cluster: { name: C, server_version: 2.12.15 }
@@ -78,18 +79,19 @@ class ConfigCompilerTest {
 
     @Test
     void theSameTopologyGivesTheSameBytes() {
-        ResolvedTopology topology = Topologies.resolve(RICH);
+        ResolvedTopology topology = Topologies.resolve(ORDER_SENSITIVE_TOPOLOGY);
         var compiler = new ConfigCompiler(Topologies.templates());
 
         assertThat(compiler.compile(topology)).isEqualTo(compiler.compile(topology));
-        assertThat(new ConfigCompiler(Topologies.templates()).compile(Topologies.resolve(RICH)))
+        assertThat(new ConfigCompiler(Topologies.templates()).compile(Topologies.resolve(ORDER_SENSITIVE_TOPOLOGY)))
                 .isEqualTo(compiler.compile(topology));
     }
 
     /** The iteration order of immutable sets and maps differs between processes; the output must not. */
     @Test
-    void otherProcessesWriteTheSameBytes(@TempDir Path dir) throws IOException, InterruptedException {
-        Path topology = Files.writeString(dir.resolve("topology.yaml"), RICH);
+    void processWithAnotherLocaleAndEncodingWritesTheSameBytes(@TempDir Path dir)
+            throws IOException, InterruptedException {
+        Path topology = Files.writeString(dir.resolve("topology.yaml"), ORDER_SENSITIVE_TOPOLOGY);
         int code = Main.run(
                 new PrintWriter(new StringWriter()),
                 new PrintWriter(new StringWriter()),
@@ -129,7 +131,7 @@ class ConfigCompilerTest {
         assertThat(process.exitValue())
                 .as("%s", Files.readString(dir.resolve("log")))
                 .isZero();
-        assertThat(tree(out)).isEqualTo(tree(dir.resolve("here"))).isNotEmpty();
+        assertThat(readTree(out)).isEqualTo(readTree(dir.resolve("here"))).isNotEmpty();
     }
 
     @ParameterizedTest
@@ -146,7 +148,7 @@ class ConfigCompilerTest {
                 "${HOME}",
                 "\\{{name}}"
             })
-    void bracesInValuesStayWhatTheyAre(String value) {
+    void templateSyntaxInValuesIsNotExpanded(String value) {
         String yaml = Topologies.STRETCH
                 .replace(
                         "tags: [\"ha:1\"] }\n      - { name: us_2",
@@ -159,14 +161,14 @@ class ConfigCompilerTest {
     }
 
     @Test
-    void bracesInNamesOfAccountsAndUsersStayWhatTheyAre() {
+    void templateSyntaxInUserNamesIsNotExpanded() {
         String yaml = Topologies.STRETCH.replace("{ user: app,", "{ user: '{{ 7 * 7 }}',");
 
         assertThat(file(yaml, "STRETCH/accounts.conf")).contains("user: \"{{ 7 * 7 }}\"\n");
     }
 
     @Test
-    void aPasswordFromTheEnvironmentIsAVariableOfTheServer() {
+    void passwordFromTheEnvironmentIsCompiledAsAVariable() {
         assertThat(file(Topologies.STRETCH, "STRETCH/accounts.conf")).contains("password: $NATS_APP\n");
     }
 
@@ -191,7 +193,7 @@ class ConfigCompilerTest {
     }
 
     @Test
-    void extraSettingsStandWhereTheyBelong() {
+    void extraSettingsAreMergedIntoTheirBlocks() {
         String yaml = Topologies.STRETCH.replace("defaults:\n", """
             defaults:
               extra:
@@ -222,14 +224,14 @@ class ConfigCompilerTest {
 
     @Test
     void everyLineEndsWithoutSpacesAndEveryFileWithOneNewline() {
-        Topologies.compile(RICH).forEach((path, text) -> {
+        Topologies.compile(ORDER_SENSITIVE_TOPOLOGY).forEach((path, text) -> {
             assertThat(text.lines()).as(path).noneMatch(l -> l.endsWith(" "));
             assertThat(text).as(path).endsWith("\n").doesNotEndWith("\n\n").doesNotContain("\r", "\n\n\n");
         });
     }
 
     /** A topology with everything whose order could depend on more than the topology. */
-    private static final String RICH = Topologies.STRETCH
+    private static final String ORDER_SENSITIVE_TOPOLOGY = Topologies.STRETCH
             .replace(
                     "defaults:\n",
                     "defaults:\n"
@@ -246,10 +248,10 @@ class ConfigCompilerTest {
                 """);
 
     private static String file(String yaml, String path) {
-        return java.util.Objects.requireNonNull(Topologies.compile(yaml).get(path), path);
+        return Objects.requireNonNull(Topologies.compile(yaml).get(path), path);
     }
 
-    private static SortedMap<String, String> tree(Path root) throws IOException {
+    private static SortedMap<String, String> readTree(Path root) throws IOException {
         var files = new TreeMap<String, String>();
         try (Stream<Path> paths = Files.walk(root)) {
             for (Path p : paths.filter(Files::isRegularFile).toList()) {

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The input of a digest, and the cases without a digest; ConfigDigestIT shows that it is the digest of nats-server. */
+/** Checks what a digest depends on. {@code ConfigDigestIT} compares it with the digest of real servers. */
 final class ConfigDigestTest {
     private static final String ACCOUNTS = "accounts { \"A\" { users: [ { user: \"a\" } ] } }\n";
 
     @Test
-    void layoutOrderAndCommentsDoNotCount() {
+    void digestIgnoresLayoutOrderAndComments() {
         String one = "# a\nserver_name: \"x\"\nport: 1\ninclude \"../accounts.conf\"\n";
         String other = "port = 1\n\n# b\ninclude \"../accounts.conf\"\nserver_name \"x\"";
 
@@ -22,7 +22,7 @@ final class ConfigDigestTest {
     }
 
     @Test
-    void whatIsNotSureIsNotTold() {
+    void digestIsEmptyIfItCannotBeComputedExactly() {
         for (String text : List.of(
                 "password: $SECRET",
                 "include \"other.conf\"",

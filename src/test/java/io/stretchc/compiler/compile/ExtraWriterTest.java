@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Free-form settings as nats-server reads them: 2.9 to 2.15 take a size as a number only, and no variable in an address. */
+/** nats-server 2.9 to 2.15 accepts a size only as a number, and no variable inside a URL. */
 class ExtraWriterTest {
     @Test
-    void aSizeIsANumberAndADurationAText() {
+    void extraSizeIsWrittenAsANumberAndADurationAsAString() {
         String text = compiled("max_subscriptions: 10K, write_deadline: 5s, ping_interval: 2m, "
                         + "jetstream: { max_outstanding_catchup: 128MB }")
                 .get("C/servers/a_1.conf");
@@ -23,20 +23,20 @@ class ExtraWriterTest {
     }
 
     @Test
-    void serverAndSiteAreReplaced() {
+    void serverAndSitePlaceholdersAreExpanded() {
         assertThat(compiled("pid_file: \"run/{site}/{server}.pid\"").get("C/arbiters/a_3.conf"))
                 .contains("pid_file: \"run/a/a_3.pid\"\n");
     }
 
     @Test
-    void subjectsAreNamesOfMappings() {
+    void subjectKeysOfMappingsAreQuoted() {
         assertThat(compiled("mappings: { \"orders.*\": \"shop.{{wildcard(1)}}\" }")
                         .get("C/servers/a_1.conf"))
                 .contains("mappings: {\n  \"orders.*\": \"shop.{{wildcard(1)}}\"\n}\n");
     }
 
     @Test
-    void theRoutesOfReservesLogInToo() {
+    void routeAuthorizationAppliesToServersAndStandbys() {
         var files = compiled("cluster: { authorization: { user: route, password: { env: ROUTE_PASSWORD } } }");
 
         for (String file : new String[] {"C/servers/a_1.conf", "C/arbiters/a_3.conf"}) {
@@ -47,7 +47,7 @@ class ExtraWriterTest {
         }
     }
 
-    /** What deployments have that no key stands for. {@code nats-server -t} takes each on 2.10.27, 2.12.15 and 2.15.3. */
+    /** {@code nats-server -t} accepts each of these on 2.10.27, 2.12.15 and 2.15.3. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -59,7 +59,7 @@ class ExtraWriterTest {
                 "leafnodes: { remotes: [{ url: \"tls://hub.example.com:7422\", credentials: /etc/nats/hub.creds, account: APP }] }"
                         + "|      credentials: \"/etc/nats/hub.creds\""
             })
-    void whatNoKeyStandsForIsWritten(String extra, String written) {
+    void settingWithoutATopologyKeyIsWrittenFromExtra(String extra, String written) {
         assertThat(Topologies.check(topology(extra))).noneMatch(d -> d.severity() == Severity.ERROR);
         assertThat(compiled(extra).get("C/servers/a_1.conf")).contains(written);
     }

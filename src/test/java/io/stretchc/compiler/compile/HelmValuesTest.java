@@ -51,7 +51,7 @@ class HelmValuesTest {
               - { name: SHOP, users: [{ user: shop, password: { env: SHOP_PASSWORD } }] }
             """;
 
-    private static final String BY_OPERATOR = """
+    private static final String OPERATOR_MODE = """
             format: 1
             cluster: { name: OPS, server_version: 2.12.15 }
             defaults: { store_dir: /data, limits: { max_file_store: 10GB, max_memory_store: 1GB } }
@@ -72,10 +72,10 @@ class HelmValuesTest {
               - { name: b, servers: [{ name: b-0, host: b-0.example, listen: b-0.example }] }
             """;
 
-    /** The chart stops servers in its own way; all else is as compiled. */
+    /** The chart adds two settings for stopping servers; all others must be as compiled. */
     @ParameterizedTest
-    @ValueSource(strings = {EVERYTHING, BY_OPERATOR, DIFFERENT_PODS})
-    void theChartMakesTheSameConfigurations(String text) throws Exception {
+    @ValueSource(strings = {EVERYTHING, OPERATOR_MODE, DIFFERENT_PODS})
+    void chartRendersTheCompiledConfigurationsFromTheValues(String text) throws Exception {
         ResolvedTopology topology = Topologies.resolve(text);
         var compiler = new ConfigCompiler(Topologies.templates());
         HelmValues.Values values = HelmValues.of(topology.backbone(), compiler);
@@ -108,7 +108,7 @@ class HelmValuesTest {
 
     @Test
     void theStorageLimitDoesNotSizeTheVolume() {
-        String text = values(BY_OPERATOR).files().get(0).text();
+        String text = values(OPERATOR_MODE).files().get(0).text();
 
         assertThat(text).contains("maxSize: \"10737418240\"").doesNotContain("pvc:");
     }
@@ -117,9 +117,8 @@ class HelmValuesTest {
         return HelmValues.of(Topologies.resolve(topology).backbone(), new ConfigCompiler(Topologies.templates()));
     }
 
-    /** The values of a release that runs, made a topology, give a release with the same settings. */
     @Test
-    void valuesOfAReleaseComeBack() throws Exception {
+    void importedHelmValuesCompileToTheSameSettings() throws Exception {
         String values = """
                 container: { env: { TOKEN: { valueFrom: { secretKeyRef: { name: t, key: t } } } } }
                 config:

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class LeafSeedTest {
     @Test
-    void theSeedOfALeafConnectionIsIncludedFromBesideTheAccounts() throws Exception {
+    void nkeyFileOfALeafRemoteIsIncludedRelativeToTheAccountsFile() throws Exception {
         String yaml = """
                 cluster: { name: HUB, server_version: 2.12.15 }
                 sites: [{ name: a, servers: [{ name: a_1, ports: { leaf: 7422 } }] }]

@@ -11,30 +11,30 @@ class OriginalPlacementTest {
             "{\"metadata\":{\"_nats.level\":\"0\",\"team\":\"a=b\"},\"name\":\"s\",\"placement\":{\"tags\":[\"ha:1\"]}}";
 
     @Test
-    void aStreamKnowsWhereItWasUntilItIsThereAgain() {
-        String away = StreamRequest.placed(STREAM, List.of("dc:2"), true);
-        String further = StreamRequest.placed(away, List.of("dc:3"), true);
+    void originalPlacementIsRecordedUntilTheStreamMovesBack() {
+        String moved = moveByPlan(STREAM, List.of("dc:2"));
+        String movedAgain = moveByPlan(moved, List.of("dc:3"));
 
         assertThat(StreamHome.of(STREAM)).isEmpty();
-        assertThat(StreamHome.of(away)).contains(List.of("ha:1"));
-        assertThat(StreamHome.of(further)).contains(List.of("ha:1"));
-        assertThat(StreamRequest.placed(further, List.of("HA:1"), true))
+        assertThat(StreamHome.of(moved)).contains(List.of("ha:1"));
+        assertThat(StreamHome.of(movedAgain)).contains(List.of("ha:1"));
+        assertThat(moveByPlan(movedAgain, List.of("HA:1")))
                 .isEqualTo("{\"name\":\"s\",\"placement\":{\"tags\":[\"HA:1\"]},\"metadata\":{\"team\":\"a=b\"}}");
     }
 
     @Test
-    void aStreamThatWasAnywhereGoesBackToThere() {
-        String away = StreamRequest.placed("{\"name\":\"s\"}", List.of("dc:2"), true);
+    void absentPlacementIsRecordedAsAnEmptyTagList() {
+        String moved = moveByPlan("{\"name\":\"s\"}", List.of("dc:2"));
 
-        assertThat(StreamHome.of(away)).contains(List.of());
-        assertThat(StreamRequest.placed(away, List.of(), true)).isEqualTo("{\"name\":\"s\"}");
+        assertThat(StreamHome.of(moved)).contains(List.of());
+        assertThat(moveByPlan(moved, List.of())).isEqualTo("{\"name\":\"s\"}");
     }
 
-    /** Somebody placed the stream since, by `nats stream edit --tag`. */
+    /** An operator may change the placement with {@code nats stream edit --tag}. */
     @Test
-    void anotherPlacementEndsTheNote() {
-        String away = StreamRequest.placed(STREAM, List.of("dc:2"), true);
-        String edited = StreamRequest.placed(away, List.of("dc:3"), false);
+    void manualPlacementChangeVoidsTheRecordedOriginal() {
+        String moved = moveByPlan(STREAM, List.of("dc:2"));
+        String edited = moveManually(moved, List.of("dc:3"));
 
         assertThat(StreamHome.of(edited)).isEmpty();
         assertThat(StreamHome.metadata(edited, List.of("dc:4"), 0))
@@ -42,23 +42,39 @@ class OriginalPlacementTest {
     }
 
     @Test
-    void aStreamKnowsHowManyReplicasItHadUntilItHasThemAgain() {
-        String two = StreamRequest.scaled("{\"name\":\"s\",\"num_replicas\":3}", 2, true);
-        String one = StreamRequest.scaled(two, 1, true);
-        String byHand = StreamRequest.scaled(one, 2, false);
+    void originalReplicaCountIsRecordedUntilTheStreamIsScaledBack() {
+        String two = scaleByPlan("{\"name\":\"s\",\"num_replicas\":3}", 2);
+        String one = scaleByPlan(two, 1);
+        String scaledManually = scaleManually(one, 2);
 
         assertThat(StreamHome.replicas(two)).contains(3);
         assertThat(StreamHome.replicas(one)).contains(3);
-        assertThat(StreamHome.replicas(byHand)).isEmpty();
-        assertThat(StreamRequest.scaled(one, 3, true)).isEqualTo("{\"name\":\"s\",\"num_replicas\":3}");
+        assertThat(StreamHome.replicas(scaledManually)).isEmpty();
+        assertThat(scaleByPlan(one, 3)).isEqualTo("{\"name\":\"s\",\"num_replicas\":3}");
     }
 
     @Test
-    void aMoveKeepsTheNoteAboutReplicas() {
-        String two = StreamRequest.scaled("{\"name\":\"s\",\"num_replicas\":3}", 2, true);
-        String away = StreamRequest.placed(two, List.of("dc:2"), true);
+    void movingAndScalingKeepEachOthersRecord() {
+        String two = scaleByPlan("{\"name\":\"s\",\"num_replicas\":3}", 2);
+        String moved = moveByPlan(two, List.of("dc:2"));
 
-        assertThat(StreamHome.replicas(away)).contains(3);
-        assertThat(StreamHome.of(StreamRequest.scaled(away, 1, true))).contains(List.of());
+        assertThat(StreamHome.replicas(moved)).contains(3);
+        assertThat(StreamHome.of(scaleByPlan(moved, 1))).contains(List.of());
+    }
+
+    private static String moveByPlan(String config, List<String> tags) {
+        return StreamRequest.placed(config, tags, /* recordOriginal= */ true);
+    }
+
+    private static String moveManually(String config, List<String> tags) {
+        return StreamRequest.placed(config, tags, /* recordOriginal= */ false);
+    }
+
+    private static String scaleByPlan(String config, int replicas) {
+        return StreamRequest.scaled(config, replicas, /* recordOriginal= */ true);
+    }
+
+    private static String scaleManually(String config, int replicas) {
+        return StreamRequest.scaled(config, replicas, /* recordOriginal= */ false);
     }
 }

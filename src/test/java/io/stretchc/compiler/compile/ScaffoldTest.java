@@ -20,7 +20,7 @@ class ScaffoldTest {
         "a b c,3",
         "a b c d e f g h i j k l m n o p q r s t,5"
     })
-    void aFirstTopologyIsWithoutErrors(String sites, int servers) {
+    void starterTopologyHasNoErrors(String sites, int servers) {
         String yaml =
                 new Scaffold("FIRST", List.of(sites.split(" ")), servers, "2.12.15").render(Topologies.templates());
 
@@ -30,7 +30,7 @@ class ScaffoldTest {
 
     @ParameterizedTest
     @CsvSource({"2.9.10", "2.10.27", "2.11.17", "2.14.5", "2.15.1"})
-    void aFirstTopologyIsForTheVersionThatIsAskedFor(String version) {
+    void starterTopologyIsValidForTheRequestedVersion(String version) {
         String yaml = new Scaffold("FIRST", List.of("east", "west"), 3, version).render(Topologies.templates());
 
         assertThat(Topologies.read(yaml).cluster().version()).hasToString(version);
@@ -42,7 +42,7 @@ class ScaffoldTest {
 
     @ParameterizedTest
     @CsvSource({"2.9.10,3", "2.10.27,1", "2.10.27,3", "2.11.17,5", "2.12.8,3", "2.12.15,3", "2.14.5,2"})
-    void aFirstTopologyDeclaresTheStandbyServersForTheLossOfEachSite(String version, int servers) {
+    void starterTopologyDeclaresTheStandbysForTheLossOfEachSite(String version, int servers) {
         String yaml = new Scaffold("FIRST", List.of("east", "west"), servers, version).render(Topologies.templates());
 
         assertThat(Topologies.check(yaml)).noneMatch(d -> d.code() == Code.QM102 || d.severity() == Severity.ERROR);

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServerViewTest {
     @ParameterizedTest
     @CsvSource({"2, 2", "0.5, 0.5", "5s, '\"5s\"'", "5m, '\"5m\"'", "1.5s, '\"1.5s\"'", "500ms, '\"500ms\"'"})
-    void aTlsTimeoutWithAUnitIsText(String written, String compiled) {
+    void tlsTimeoutIsQuotedOnlyIfItHasAUnit(String written, String compiled) {
         String yaml = Topologies.STRETCH + "tls: { client: { cert_file: c, key_file: k, timeout: " + written + " } }\n";
 
         assertThat(Topologies.compile(yaml).get("STRETCH/servers/us_1.conf"))

@@ -13,14 +13,14 @@ class SettingChangesTest {
     }
 
     @Test
-    void aNumberIsRaisedOrLowered() {
+    void changedNumberIsReportedAsRaisedOrLowered() {
         assertThat(between("b { max: 1 }", "b { max: 2 }"))
                 .containsExactly(new SettingChange("b.max", "b.max", SettingChange.How.RAISED, "1", "2"));
         assertThat(between("max: 2", "max: 1").get(0).how()).isEqualTo(SettingChange.How.LOWERED);
     }
 
     @Test
-    void aListShowsOnlyWhatDiffers() {
+    void changedListShowsOnlyAddedAndRemovedItems() {
         assertThat(between("routes: [\"a\", \"b\"]", "routes: [\"b\", \"c\", \"d\"]"))
                 .containsExactly(new SettingChange("routes", "routes", SettingChange.How.CHANGED, "a", "c, d"));
     }
@@ -40,7 +40,7 @@ class SettingChangesTest {
     }
 
     @Test
-    void sizesAndTimesAreWrittenAsInATopology() {
+    void sizesAndDurationsAreFormattedWithUnits() {
         SettingChange change =
                 between("max_payload: 1048576", "max_payload: 1500").get(0);
 
@@ -51,7 +51,7 @@ class SettingChangesTest {
     }
 
     @Test
-    void noSecretIsShown() {
+    void changedPasswordIsRedacted() {
         assertThat(between("password: \"one\"", "password: \"two\"").toString())
                 .doesNotContain("one")
                 .doesNotContain("two");

@@ -10,21 +10,21 @@ class StandaloneServerTest {
     private static final String LEAF = "C/leafs/EDGE/servers/edge_1.conf";
 
     @Test
-    void aServerWithoutAnyOtherIsNoCluster() {
+    void singleServerIsCompiledWithoutAClusterBlock() {
         assertThat(Topologies.compile(topology("{ name: edge_1 }", "")).get(LEAF))
                 .contains("server_name: \"edge_1\"", "jetstream {", "domain: \"edge\"", "leafnodes {")
                 .doesNotContain("cluster {", "routes", "6222");
     }
 
     @Test
-    void twoServersAreACluster() {
+    void twoServersAreCompiledWithAClusterBlock() {
         assertThat(Topologies.compile(topology("{ name: edge_1 }, { name: edge_2, host: h }", ""))
                         .get(LEAF))
                 .contains("cluster {", "routes: [");
     }
 
     @Test
-    void reservesAndGatewaysNeedACluster() {
+    void singleServerWithStandbysOrAGatewayGetsAClusterBlock() {
         assertThat(Topologies.compile(topology("{ name: edge_1 }", "")).get("C/servers/a_1.conf"))
                 .doesNotContain("cluster {");
         assertThat(Topologies.compile(topology("{ name: edge_1 }", ", replacements: 1"))

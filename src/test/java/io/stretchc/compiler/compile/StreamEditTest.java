@@ -28,7 +28,7 @@ class StreamEditTest {
         return ("{'name':'foo'," + fields + "}").replace('\'', '"');
     }
 
-    private static String text(List<StreamSettingChange> changes) {
+    private static String describe(List<StreamSettingChange> changes) {
         return changes.stream()
                 .map(change -> (change.setting() + " " + change.before() + " => " + change.after()).strip())
                 .collect(Collectors.joining("; "))
@@ -51,7 +51,7 @@ class StreamEditTest {
             'mirror':{'name':'A'},'mirror_direct':true | subjects: [a] | mirror {'name':'A'} =>; mirror_direct true => false; subjects  => ['a']
             """)
     void everyDeclaredChangeIsListedWithItsValues(String live, String declared, String changes) {
-        assertThat(text(StreamEdit.changes(config(live), spec(declared), List.of())))
+        assertThat(describe(StreamEdit.changes(config(live), spec(declared), List.of())))
                 .isEqualTo(changes);
     }
 
@@ -69,7 +69,7 @@ class StreamEditTest {
             'sources':[{'name':'A','external':{'api':'JS.b','deliver':'d'},'consumer':{'name':'c'}}] | sources: [{ name: A }]
             'mirror':{'name':'A','external':{'api':'$JS.hub.API','deliver':'d'}} | mirror: { name: A, domain: hub }
             """)
-    void whatIsEquivalentOrNotDeclaredDoesNotChange(String live, String declared) {
+    void equivalentOrUndeclaredSettingsCauseNoChange(String live, String declared) {
         assertThat(StreamEdit.changes(config(live), spec(declared), List.of())).isEmpty();
     }
 
@@ -84,8 +84,8 @@ class StreamEditTest {
     }
 
     @Test
-    void anEmptyListRemovesTheTransforms() {
-        assertThat(text(StreamEdit.changes(
+    void emptyTransformListRemovesTheTransformsOfASource() {
+        assertThat(describe(StreamEdit.changes(
                         config("'sources':[" + TRANSFORMED + "]"),
                         spec("sources: [{ name: A, subject_transforms: [] }]"),
                         List.of())))
@@ -93,15 +93,15 @@ class StreamEditTest {
     }
 
     @Test
-    void whatWasDroppedFromTheTopologyReturnsToItsDefault() {
+    void settingDroppedFromTheTopologyReturnsToItsDefault() {
         StreamSpec before = spec(
                 "allow_direct: true, metadata: { a: x }, sources: [{ name: A, subject_transforms: [{ src: a.eu, dest: eu }] }]");
         StreamSpec after = spec("sources: [{ name: A }]");
         String live = config(
                 "'allow_direct':true,'no_ack':true,'metadata':{'a':'x','b':'y'},'sources':[" + TRANSFORMED + "]");
 
-        assertThat(text(StreamEdit.changes(live, after, StreamEdit.droppedSettings(before, after))))
-                .isEqualTo(text(StreamEdit.between(before, after)))
+        assertThat(describe(StreamEdit.changes(live, after, StreamEdit.droppedSettings(before, after))))
+                .isEqualTo(describe(StreamEdit.between(before, after)))
                 .isEqualTo(
                         "allow_direct true => false; metadata.a 'x' =>; sources.A " + TRANSFORMED + " => {'name':'A'}");
     }
@@ -115,7 +115,7 @@ class StreamEditTest {
     }
 
     @Test
-    void onlyAThirdValueConflictsAndItIsRedacted() {
+    void valueThatIsNeitherOldNorNewIsARedactedConflict() {
         var change = new StreamSettingChange("description", "\"old\"", "\"new\"");
 
         assertThat(change.conflictIn(config("'description':'old'"))).isEmpty();
@@ -131,14 +131,14 @@ class StreamEditTest {
             'allow_msg_schedules':true,'allow_rollup_hdrs':true | allow_rollup: false | `allow_msg_schedules: true` does not allow the default of `allow_rollup_hdrs`
             'sealed':true | max_age: 1h | `max_age` of a sealed stream cannot change
             """)
-    void aChangeMustFitTheSettingsThatStay(String live, String declared, String reason) {
+    void changeThatIsIncompatibleWithAnUnchangedSettingIsReported(String live, String declared, String reason) {
         List<StreamSettingChange> changes = StreamEdit.changes(config(live), spec(declared), List.of());
 
         assertThat(StreamUpdateRules.incompatibilities(config(live), changes)).containsExactly(reason);
     }
 
     @Test
-    void wholeNumbersMayBeWrittenAsDecimals() {
+    void integersMayBeDeclaredAsDecimals() {
         assertThat(spec("replicas: 3.0, max_msgs: 1e6, max_bytes: 1.5e3, first_seq: 10.00"))
                 .isEqualTo(spec("replicas: 3, max_msgs: 1000000, max_bytes: 1500, first_seq: 10"));
     }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.json.WireNames;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Declared streams as the JetStream API takes them. */
 class StreamRequestTest {
     private static String request(String stream, String... tags) {
         return StreamRequest.of(spec(stream), List.of(tags));
@@ -23,14 +26,14 @@ class StreamRequestTest {
     }
 
     @Test
-    void whatIsNotDeclaredIsLeftToTheServer() {
+    void undeclaredSettingsAreOmittedFromTheRequest() {
         assertThat(request("  - { name: foo, account: APP, subjects: [\"foo.>\"], replicas: 3 }", "ha:1"))
                 .isEqualTo("{\"name\":\"foo\",\"subjects\":[\"foo.>\"],\"retention\":\"limits\",\"storage\":\"file\","
                         + "\"discard\":\"old\",\"num_replicas\":3,\"placement\":{\"tags\":[\"ha:1\"]}}");
     }
 
     @Test
-    void timesAreNanosecondsAndSizesBytes() {
+    void durationsAreSentAsNanosecondsAndSizesAsBytes() {
         assertThat(request("  - { name: foo, account: APP, subjects: [a], replicas: 1, max_age: 1h30m, max_bytes: 1KB,"
                         + " duplicate_window: 0.5s, compression: s2, allow_direct: true, metadata: { team: shop } }"))
                 .contains("\"max_age\":5400000000000", "\"max_bytes\":1024", "\"duplicate_window\":500000000")
@@ -39,8 +42,8 @@ class StreamRequestTest {
     }
 
     /**
-     * What `nats kv add`, `nats object add` and jnats 2.26 made on nats-server 2.10.27 and 2.15.3, as its leader reports it. The
-     * order of the subjects differs between the two.
+     * The configurations are those that {@code nats kv add}, {@code nats object add} and jnats 2.26 created on
+     * nats-server 2.10.27 and 2.15.3. The order of the subjects differs between the two versions.
      */
     @ParameterizedTest
     @CsvSource(
@@ -57,21 +60,41 @@ class StreamRequestTest {
                 "object: O1|'name':'OBJ_O1','subjects':['$O.O1.M.>','$O.O1.C.>'],'max_msgs_per_subject':-1,"
                         + "'max_bytes':-1,'max_age':0,'max_msg_size':-1,'deny_delete':false"
             })
-    void aBucketIsTheStreamThatClientsMake(String bucket, String made) {
-        String has = ("{" + made
+    void declaredBucketMatchesTheStreamThatClientsCreate(String bucket, String created) {
+        String config = ("{" + created
                         + ",'retention':'limits','max_consumers':-1,'max_msgs':-1,'storage':'file','discard':'new',"
                         + "'num_replicas':3,'duplicate_window':120000000000,'sealed':false,'deny_purge':false,"
                         + "'allow_rollup_hdrs':true,'allow_direct':true,'mirror_direct':false,'consumer_limits':{}}")
                 .replace('\'', '"');
 
-        assertThat(StreamEdit.changes(has, spec("  - { " + bucket + ", account: APP, replicas: 3 }"), List.of()))
+        assertThat(StreamEdit.changes(config, spec("  - { " + bucket + ", account: APP, replicas: 3 }"), List.of()))
                 .isEmpty();
     }
 
     @Test
-    void aMirrorHasNoSubjectsAndAReachedDomainHasItsApi() {
+    void mirrorOfAnotherDomainHasAnExternalApiPrefixAndNoSubjects() {
         assertThat(request("  - { name: foo, account: APP, replicas: 1, mirror: { name: bar, domain: hub } }"))
                 .contains("\"mirror\":{\"name\":\"bar\",\"external\":{\"api\":\"$JS.hub.API\",\"deliver\":\"\"}}")
                 .doesNotContain("subjects");
+    }
+
+    /** Fails when a setting is added to {@link StreamSpec.Config} but not to the request. */
+    @Test
+    void everyDeclarableSettingIsSentInAFixedOrder() {
+        String request = request("""
+    \s - { name: foo, account: APP, replicas: 1, description: d, subjects: [a], discard_new_per_subject: true,
+        max_msgs: 1, max_bytes: 2, max_age: 3s, max_msgs_per_subject: 4, max_msg_size: 5, max_consumers: 6,
+        duplicate_window: 1s, compression: s2, allow_direct: true, mirror_direct: true, allow_rollup: true,
+        deny_delete: true, deny_purge: true, no_ack: true, first_seq: 7, mirror: { name: m },
+        sources: [{ name: s }], republish: { dest: r }, subject_transform: { dest: t }, metadata: { k: v } }""");
+
+        var expected = new ArrayList<>(List.of("name"));
+        Stream.of(StreamSpec.Config.class.getRecordComponents())
+                .map(WireNames::of)
+                .filter(key -> !key.equals("stated_keys"))
+                .map(StreamRequest::apiName)
+                .forEach(expected::add);
+        expected.add("num_replicas");
+        assertThat(JsonText.tree(request).fieldNames()).toIterable().containsExactlyElementsOf(expected);
     }
 }

@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** One line of a compiled configuration changes, and can be changed back to the same bytes. */
 class TagsLineTest {
     private static final String COMPILED =
             Objects.requireNonNull(Topologies.compile(Topologies.STRETCH).get("STRETCH/servers/us_3.conf"));
 
     @Test
-    void lentTagsAreOneLine() {
+    void replacingTheTagsChangesOnlyOneLine() {
         String changed = TagsLine.changed(COMPILED, List.of("unique:us_3", "dc:1", "ha:2", "ha:1"))
                 .orElseThrow();
 
@@ -25,7 +24,7 @@ class TagsLineTest {
     }
 
     @Test
-    void givenBackItIsTheCompiledOneAgain() {
+    void restoringTheTagsGivesTheCompiledBytes() {
         List<String> own = Topologies.resolve(Topologies.STRETCH).backbone().servers().stream()
                 .filter(s -> s.name().text().equals("us_3"))
                 .findFirst()
@@ -37,7 +36,7 @@ class TagsLineTest {
     }
 
     @Test
-    void aTagIsTextWhateverItHolds() {
+    void configurationSyntaxInATagIsEscaped() {
         String changed = TagsLine.changed(COMPILED, List.of("a\"]\ninclude \"/etc/passwd\"", "$HOME"))
                 .orElseThrow();
 
@@ -46,13 +45,13 @@ class TagsLineTest {
     }
 
     @Test
-    void aServerWithoutTagsGetsALine() {
+    void configurationWithoutTagsGetsATagsLine() {
         assertThat(TagsLine.changed("server_name: \"a\"\nlisten: x\n", List.of("t")))
                 .contains("server_name: \"a\"\nserver_tags: [\"t\"]\nlisten: x\n");
     }
 
     @Test
-    void whatWasNotCompiledIsLeftAlone() {
+    void configurationWithoutAServerNameIsNotEdited() {
         assertThat(TagsLine.changed("port: 4222\n", List.of("t"))).isEmpty();
     }
 }

@@ -30,8 +30,8 @@ class ConfNormalizerTest {
                 "cluster { port: 1, routes: [ nats-route://x:y@b:1, nats://a:1 ] }"
                         + "| cluster { listen: 0.0.0.0:1, routes: [ nats://a:1, nats://b:1 ] }",
             })
-    void differentWordsForTheSameAreEqual(String one, String other) throws ConfException {
-        assertThat(meaning(one)).isEqualTo(meaning(other));
+    void equivalentConfigurationsNormalizeToTheSameBlock(String one, String other) throws ConfException {
+        assertThat(normalized(one)).isEqualTo(normalized(other));
     }
 
     @ParameterizedTest
@@ -45,11 +45,11 @@ class ConfNormalizerTest {
                 "jetstream: disabled | jetstream: enabled",
                 "tls { cipher_suites: [ a, b ] } | tls { cipher_suites: [ b, a ] }",
             })
-    void whatAServerTreatsOtherwiseIsNot(String one, String other) throws ConfException {
-        assertThat(meaning(one)).isNotEqualTo(meaning(other));
+    void configurationsThatAServerTreatsDifferentlyStayDifferent(String one, String other) throws ConfException {
+        assertThat(normalized(one)).isNotEqualTo(normalized(other));
     }
 
-    private static ConfBlock meaning(String text) throws ConfException {
+    private static ConfBlock normalized(String text) throws ConfException {
         return ConfMeaning.of(ConfReader.plain().read("nats.conf", text.replace(", ", "\n")));
     }
 }

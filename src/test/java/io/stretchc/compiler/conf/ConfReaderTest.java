@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The reader and its refusals; ConfigDigestIT shows on real servers that they read the same. */
+/** {@code ConfigDigestIT} shows that real servers parse configurations the same way. */
 class ConfReaderTest {
     private static final Map<String, String> FILES = Map.of(
             "etc/accounts.conf", "accounts { APP { users: [ { user: a, password: $SECRET } ] } }",
@@ -43,7 +43,7 @@ class ConfReaderTest {
                 "$PORT | 4333",
                 "$NONE | $NONE"
             })
-    void aValueHasTheFormThatTheServerGivesIt(String written, String read) throws ConfException {
+    void valueIsParsedAsNatsServerParsesIt(String written, String read) throws ConfException {
         assertThat(read("a: " + written).get("a")).hasToString(read);
         assertThat(read("a " + written + " # b").get("a")).hasToString(read);
         assertThat(read("{ \"a\" = " + written + " }").get("a")).hasToString(read);
@@ -52,7 +52,7 @@ class ConfReaderTest {
 
     /** A carriage return ends a line too, and so a comment. */
     @Test
-    void linesEndAsOnAnySystem() throws ConfException {
+    void lfCrlfAndCrAllEndALine() throws ConfException {
         for (String end : List.of("\n", "\r\n", "\r")) {
             assertThat(read("# a" + end + "b: 1 // c" + end + "d { e: x" + end + "f: 2 }"))
                     .containsEntry("b", 1L)
@@ -61,7 +61,7 @@ class ConfReaderTest {
     }
 
     @Test
-    void aListThatStandsAgainIsTheSameAndIsFollowedByTheRightLine() throws ConfException {
+    void repeatedMultiLineListIsParsedAndKeepsLineNumbersRight() throws ConfException {
         String list = "[\n  a\n  'b'\n]";
 
         ConfBlock block = read("x: " + list + "\ny: " + list + "\nz: [ 'a' ]\nport: 1");
@@ -71,7 +71,7 @@ class ConfReaderTest {
     }
 
     @Test
-    void aVariableIsASettingAroundItOrOneOfTheEnvironment() throws ConfException {
+    void variableResolvesToAnEnclosingSettingOrTheEnvironment() throws ConfException {
         ConfBlock block = read("WORKER: { publish: x }\nusers: [ { user: w, permissions: $WORKER } ]");
 
         assertThat(block.get("users")).hasToString("[{permissions={publish=x}, user=w}]");
@@ -81,7 +81,7 @@ class ConfReaderTest {
     }
 
     @Test
-    void includedSettingsKeepTheirPlace() throws ConfException {
+    void includedSettingsKeepTheirFileAndLine() throws ConfException {
         ConfBlock block = read("port: 1\n\ninclude accounts.conf\ncluster { include \"none.conf\" }");
 
         assertThat(block.find("accounts.APP.users.a.password")).hasToString("etc/accounts.conf:1");
@@ -110,14 +110,14 @@ class ConfReaderTest {
                 "a: 4222-4230 | etc/nats.conf:1: what begins here is neither a number nor a date. Write a text in quotes.",
                 "include loop.conf | etc/loop2.conf:2: the file `loop.conf` includes itself."
             })
-    void whatNoServerReadsIsNamedWithItsLine(String text, String message) {
+    void syntaxErrorIsReportedWithItsFileAndLine(String text, String message) {
         assertThatThrownBy(() -> read(text)).isInstanceOf(ConfException.class).hasMessage(message);
     }
 
     /** nats-server 2.9.25 and 2.15.3 refuse exactly these; with quotes in the value, they read it. */
     @ParameterizedTest
     @CsvSource({"[hunter2, true", "hunter2 x, true", "{, true", "$PW, true", "'\"hunter2 x\"', false", "'', false"})
-    void aVariableThatNoServerReadsIsNamedWithoutItsValue(String value, boolean broken) throws ConfException {
+    void unparsableEnvironmentVariableIsReportedWithoutItsValue(String value, boolean broken) throws ConfException {
         var reader = new ConfReader(FILES::get, Map.of("PW", value)::get);
 
         ConfBlock block = reader.read("etc/nats.conf", "port: 1\npassword: $PW\nuser: u");
@@ -140,7 +140,7 @@ class ConfReaderTest {
     }
 
     @Test
-    void aThousandOpenBracketsAreRefused() {
+    void nestingBeyondTheLimitIsRejected() {
         for (String open : List.of("{ a ", "[")) {
             assertThatThrownBy(() -> read("a: " + open.repeat(100_000)))
                     .isInstanceOf(ConfException.class)

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AppendOnlyFileTest {
     @TempDir
-    private Path home = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void onlyItsOwnerCanReadTheFileAndOneProcessCanWriteIt() throws IOException {
-        Path file = home.resolve("journal");
+    void openFileIsLockedAndReadableOnlyByItsOwner() throws IOException {
+        Path file = directory.resolve("journal");
 
         try (AppendOnly first = AppendOnly.open(file).orElseThrow()) {
             first.appendAndSync("a line\n");

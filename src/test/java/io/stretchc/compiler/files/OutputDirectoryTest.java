@@ -28,17 +28,17 @@ class OutputDirectoryTest {
     private Path elsewhere = Path.of("");
 
     @BeforeEach
-    void directories() throws IOException {
+    void createDirectories() throws IOException {
         root = dir.resolve("out/STRETCH");
         elsewhere = Files.createDirectories(dir.resolve("elsewhere"));
     }
 
     @Test
-    void whatIsWrittenIsThereAndNothingElse() throws Exception {
+    void compileWritesOnlyTheFilesAndAManifest() throws Exception {
         compile("accounts.conf", "a\n", "servers/us_1.conf", "1\n");
 
-        assertThat(tree()).containsOnlyKeys("accounts.conf", "servers/us_1.conf", "manifest.json");
-        assertThat(tree()).containsEntry("servers/us_1.conf", "1\n");
+        assertThat(readTree()).containsOnlyKeys("accounts.conf", "servers/us_1.conf", "manifest.json");
+        assertThat(readTree()).containsEntry("servers/us_1.conf", "1\n");
     }
 
     @Test
@@ -62,45 +62,45 @@ class OutputDirectoryTest {
     }
 
     @Test
-    void aFileThatNoLongerBelongsGoesWithItsEmptyDirectory() throws Exception {
+    void obsoleteFileIsRemovedWithItsEmptyDirectory() throws Exception {
         compile("a", "1\n", "c/d", "1\n");
         compile("a", "1\n");
 
-        assertThat(tree()).containsOnlyKeys("a", "manifest.json");
+        assertThat(readTree()).containsOnlyKeys("a", "manifest.json");
         assertThat(root.resolve("c")).doesNotExist();
     }
 
     @Test
-    void aDirectoryWithForeignFilesStays() throws Exception {
+    void obsoleteDirectoryWithOtherFilesIsKept() throws Exception {
         compile("a", "1\n", "c/d", "1\n");
         Files.writeString(root.resolve("c/notes.txt"), "mine");
         compile("a", "1\n");
 
-        assertThat(tree()).containsOnlyKeys("a", "c/notes.txt", "manifest.json");
+        assertThat(readTree()).containsOnlyKeys("a", "c/notes.txt", "manifest.json");
     }
 
     @Test
-    void aFileThatWasChangedByHandStays() throws Exception {
+    void obsoleteFileThatWasEditedByHandIsKept() throws Exception {
         compile("a", "1\n", "b", "1\n");
         Files.writeString(root.resolve("b"), "by hand\n");
 
         assertThat(changes("a", "1\n")).extracting(Change::path, Change::kind).contains(tuple("b", Kind.KEEP));
         compile("a", "1\n");
-        assertThat(tree()).containsEntry("b", "by hand\n");
+        assertThat(readTree()).containsEntry("b", "by hand\n");
     }
 
     @Test
-    void aFileThatTheManifestDoesNotKnowIsNeverTouched() throws Exception {
+    void fileOutsideTheManifestIsKept() throws Exception {
         compile("a", "1\n");
         Files.writeString(root.resolve("servers.txt"), "mine");
         compile("b", "1\n");
 
-        assertThat(tree()).containsOnlyKeys("b", "servers.txt", "manifest.json");
+        assertThat(readTree()).containsOnlyKeys("b", "servers.txt", "manifest.json");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"mine", "", "#", "# Made by hand from the topology."})
-    void aFileInTheWayThatNoCompileWroteIsNeverReplaced(String text) throws Exception {
+    void fileThatStretchcDidNotWriteIsNeverOverwritten(String text) throws Exception {
         compile("a", "1\n");
         Files.writeString(root.resolve("b"), text);
 
@@ -108,26 +108,26 @@ class OutputDirectoryTest {
                 .isInstanceOfSatisfying(
                         OutputException.class, e -> assertThat(e.code()).isEqualTo(Code.FS104))
                 .hasMessageContaining(root.resolve("b").toString());
-        assertThat(tree()).containsEntry("a", "1\n").containsEntry("b", text);
+        assertThat(readTree()).containsEntry("a", "1\n").containsEntry("b", text);
     }
 
     @Test
-    void aConfigurationThatIsNotInTheManifestIsOursByItsFirstLine() throws Exception {
+    void fileWithTheGeneratedHeaderIsOverwrittenWithoutAManifestEntry() throws Exception {
         Files.createDirectories(root);
         Files.writeString(root.resolve("a"), "# Made by stretchc from the topology. Change that, not this file.\n");
         compile("a", "1\n");
 
-        assertThat(tree()).containsEntry("a", "1\n");
+        assertThat(readTree()).containsEntry("a", "1\n");
     }
 
     @Test
-    void aPartOfTheFilesLeavesTheOthersAndTheirManifestEntries() throws Exception {
+    void partialCompileKeepsOtherFilesAndTheirManifestEntries() throws Exception {
         compile("a", "1\n", "b", "1\n");
         var directory = new OutputDirectory(root, "t.yaml");
         directory.apply(directory.findPartialChanges(files("c", "1\n")));
 
-        assertThat(tree()).containsOnlyKeys("a", "b", "c", "manifest.json");
-        assertThat(tree().get("manifest.json")).contains("\"a\"", "\"b\"").doesNotContain("\"c\"");
+        assertThat(readTree()).containsOnlyKeys("a", "b", "c", "manifest.json");
+        assertThat(readTree().get("manifest.json")).contains("\"a\"", "\"b\"").doesNotContain("\"c\"");
     }
 
     @ParameterizedTest
@@ -144,7 +144,7 @@ class OutputDirectoryTest {
                 "~/victim",
                 ""
             })
-    void aManifestLeadsNowhereElse(String path) throws Exception {
+    void unsafeManifestPathIsIgnored(String path) throws Exception {
         Files.createDirectories(root);
         Path victim = Files.writeString(dir.resolve("out/victim"), "x");
         Files.writeString(root.resolve("victim"), "x");
@@ -155,7 +155,7 @@ class OutputDirectoryTest {
 
         assertThat(victim).exists();
         assertThat(root.resolve("victim")).exists();
-        assertThat(tree().get("manifest.json")).doesNotContain("victim");
+        assertThat(readTree().get("manifest.json")).doesNotContain("victim");
     }
 
     @ParameterizedTest
@@ -169,7 +169,7 @@ class OutputDirectoryTest {
                 "{\"topology\":\"t.yaml\"}",
                 "{\"topology\":1,\"files\":{}}"
             })
-    void aDamagedManifestStopsEverything(String manifest) throws Exception {
+    void damagedManifestPreventsAllWrites(String manifest) throws Exception {
         Files.createDirectories(root);
         Files.writeString(root.resolve("manifest.json"), manifest);
 
@@ -181,7 +181,7 @@ class OutputDirectoryTest {
     }
 
     @Test
-    void aManifestSaysNothingAboutItself() throws Exception {
+    void manifestEntryForTheManifestItselfIsIgnored() throws Exception {
         Files.createDirectories(root);
         Files.writeString(
                 root.resolve("manifest.json"), "{\"topology\":\"t.yaml\",\"files\":{\"manifest.json\":\"0\"}}");
@@ -192,7 +192,7 @@ class OutputDirectoryTest {
     }
 
     @Test
-    void theDirectoryOfAnotherTopologyIsLeftAlone() throws Exception {
+    void directoryOfAnotherTopologyIsRefused() throws Exception {
         compile("a", "1\n");
 
         assertThatThrownBy(() -> new OutputDirectory(root, "other.yaml").findChanges(files("b", "1\n")))
@@ -205,24 +205,25 @@ class OutputDirectoryTest {
     }
 
     @Test
-    void whereATargetIsADirectoryNothingIsWritten() throws Exception {
+    void nothingIsWrittenIfATargetIsADirectory() throws Exception {
         Files.createDirectories(root.resolve("b/c"));
 
         assertThatThrownBy(() -> compile("a", "1\n", "b", "1\n"))
-                .isInstanceOf(OutputException.class)
+                .isInstanceOfSatisfying(
+                        OutputException.class, e -> assertThat(e.code()).isEqualTo(Code.FS101))
                 .hasMessageContaining("is a directory");
-        assertThat(tree()).isEmpty();
+        assertThat(readTree()).isEmpty();
     }
 
     @Test
-    void whereADirectoryIsAFileNothingIsWritten() throws Exception {
+    void nothingIsWrittenIfAParentIsAFile() throws Exception {
         Files.createDirectories(root);
         Files.writeString(root.resolve("servers"), "mine");
 
         assertThatThrownBy(() -> compile("a", "1\n", "servers/us_1.conf", "1\n"))
                 .isInstanceOf(OutputException.class)
                 .hasMessageContaining("servers is not a directory");
-        assertThat(tree()).containsOnlyKeys("servers");
+        assertThat(readTree()).containsOnlyKeys("servers");
     }
 
     @Test
@@ -231,11 +232,11 @@ class OutputDirectoryTest {
         List<Change> changes = changes("a", "2\n", "b", "2\n", "z/z", "2\n");
         Files.delete(root.resolve("z/z"));
         Files.createDirectories(root.resolve("z/z/in-the-way"));
-        SortedMap<String, String> before = tree();
+        SortedMap<String, String> before = readTree();
 
         assertThatThrownBy(() -> new OutputDirectory(root, "t.yaml").apply(changes))
                 .isInstanceOf(OutputException.class);
-        assertThat(tree()).isEqualTo(before);
+        assertThat(readTree()).isEqualTo(before);
     }
 
     @Test
@@ -249,7 +250,7 @@ class OutputDirectoryTest {
     }
 
     @Test
-    void aLinkInPlaceOfAFileIsReplacedAndWhatItLeadsToIsNotTouched() throws Exception {
+    void linkInPlaceOfAFileIsReplacedWithoutTouchingItsTarget() throws Exception {
         Path target = Files.writeString(elsewhere.resolve("passwd"), "root\n");
         compile("a", "1\n");
         Files.delete(root.resolve("a"));
@@ -267,7 +268,7 @@ class OutputDirectoryTest {
     }
 
     @Test
-    void aLinkThatNoLongerBelongsStays() throws Exception {
+    void linkInPlaceOfAnObsoleteFileIsKept() throws Exception {
         Path target = Files.writeString(elsewhere.resolve("target"), "1\n");
         compile("a", "1\n", "b", "1\n");
         Files.delete(root.resolve("b"));
@@ -305,7 +306,7 @@ class OutputDirectoryTest {
     }
 
     @Test
-    void theDirectoryOfTheClusterIsNoLinkEither() throws Exception {
+    void linkInPlaceOfTheClusterDirectoryIsRefused() throws Exception {
         Files.createDirectories(dir.resolve("out"));
         Files.createSymbolicLink(root, elsewhere);
 
@@ -322,7 +323,7 @@ class OutputDirectoryTest {
     }
 
     @Test
-    void aDanglingLinkInPlaceOfOurFileIsReplaced() throws Exception {
+    void danglingLinkInPlaceOfACompiledFileIsReplaced() throws Exception {
         compile("a", "0\n");
         Files.delete(root.resolve("a"));
         Files.createSymbolicLink(root.resolve("a"), elsewhere.resolve("nothing"));
@@ -333,7 +334,7 @@ class OutputDirectoryTest {
     }
 
     @Test
-    void bytesThatAreNoTextInPlaceOfOurFileAreReplaced() throws Exception {
+    void invalidUtf8InPlaceOfACompiledFileIsReplaced() throws Exception {
         compile("a", "0\n");
         Files.write(root.resolve("a"), new byte[] {(byte) 0xff, (byte) 0xfe});
         compile("a", "1\n");
@@ -369,7 +370,7 @@ class OutputDirectoryTest {
         return map;
     }
 
-    private SortedMap<String, String> tree() throws IOException {
+    private SortedMap<String, String> readTree() throws IOException {
         var files = new TreeMap<String, String>();
         try (Stream<Path> paths = Files.walk(root)) {
             for (Path p : paths.filter(Files::isRegularFile).toList()) {

@@ -12,7 +12,7 @@ class FailureScopeTest {
     private static final ResolvedTopology TOPOLOGY = Topologies.resolve(Topologies.STRETCH);
 
     @Test
-    void theNameHasEachPartOnceAndInOrder() {
+    void storedNameIsSortedAndHasNoDuplicates() {
         assertThat(FailureScope.named(List.of("us_2, emea_1", "us_2", "us_1")))
                 .isEqualTo(new SiteName("emea_1,us_1,us_2"));
     }
@@ -43,38 +43,43 @@ class FailureScopeTest {
     }
 
     @Test
-    void theServersAreASiteAndTheOthersStay() {
+    void regroupingMovesOnlyTheNamedServersAndTheirReplacements() {
         SiteName lost = new SiteName("emea_1,us_1");
-        ResolvedTopology there = FailureScope.in(TOPOLOGY, lost);
+        ResolvedTopology regrouped = FailureScope.in(TOPOLOGY, lost);
 
-        assertThat(in(there, "emea_1")).isEqualTo(lost);
-        assertThat(in(there, "us_1")).isEqualTo(lost);
-        assertThat(in(there, "us_2")).isEqualTo(new SiteName("us"));
-        assertThat(in(there, "us_1.1")).as("the replacement of a lost server").isEqualTo(lost);
-        assertThat(in(there, "us_2.1")).isEqualTo(new SiteName("us"));
-        assertThat(in(there, "us_4")).as("an arbiter of a site that is left").isEqualTo(new SiteName("us"));
-        assertThat(there.source().sites())
+        assertThat(siteOf(regrouped, "emea_1")).isEqualTo(lost);
+        assertThat(siteOf(regrouped, "us_1")).isEqualTo(lost);
+        assertThat(siteOf(regrouped, "us_2")).isEqualTo(new SiteName("us"));
+        assertThat(siteOf(regrouped, "us_1.1"))
+                .as("the replacement of a lost server")
+                .isEqualTo(lost);
+        assertThat(siteOf(regrouped, "us_2.1")).isEqualTo(new SiteName("us"));
+        assertThat(siteOf(regrouped, "us_4"))
+                .as("an arbiter of a site that is left")
+                .isEqualTo(new SiteName("us"));
+        assertThat(regrouped.source().sites())
                 .extracting(s -> s.name().text())
                 .containsExactly("us", "emea", "emea_1,us_1");
-        assertThat(there.backbone().servers()).hasSameSizeAs(TOPOLOGY.backbone().servers());
+        assertThat(regrouped.backbone().servers())
+                .hasSameSizeAs(TOPOLOGY.backbone().servers());
     }
 
     @Test
-    void aWholeSiteGoesWithItsReserves() {
+    void regroupingMovesANamedSiteWithItsStandbys() {
         SiteName lost = new SiteName("emea_1,us");
-        ResolvedTopology there = FailureScope.in(TOPOLOGY, lost);
+        ResolvedTopology regrouped = FailureScope.in(TOPOLOGY, lost);
 
-        assertThat(in(there, "us_4")).isEqualTo(lost);
-        assertThat(in(there, "us_3")).isEqualTo(lost);
-        assertThat(in(there, "emea_4")).isEqualTo(new SiteName("emea"));
-        assertThat(there.source().sites())
+        assertThat(siteOf(regrouped, "us_4")).isEqualTo(lost);
+        assertThat(siteOf(regrouped, "us_3")).isEqualTo(lost);
+        assertThat(siteOf(regrouped, "emea_4")).isEqualTo(new SiteName("emea"));
+        assertThat(regrouped.source().sites())
                 .as("placements still name the site, which has no server left")
                 .extracting(s -> s.name().text())
                 .containsExactly("us", "emea", "emea_1,us");
     }
 
     @Test
-    void aSiteOfThatNameStaysWhatItIsAndUnknownNamesAreTold() {
+    void declaredSiteOrUnknownMemberLeavesTheTopologyUnchanged() {
         assertThat(FailureScope.in(TOPOLOGY, new SiteName("us"))).isSameAs(TOPOLOGY);
         assertThat(FailureScope.in(TOPOLOGY, new SiteName("us_1,us_9"))).isSameAs(TOPOLOGY);
         assertThat(FailureScope.of(TOPOLOGY, new SiteName("us_1,us_9,mars")).findUnknownMembers(TOPOLOGY))
@@ -82,14 +87,14 @@ class FailureScopeTest {
     }
 
     @Test
-    void anArbiterCanBeLostToo() {
+    void arbiterCanBeAMemberOfAScope() {
         SiteName lost = new SiteName("emea_1,emea_4");
 
         assertThat(FailureScope.of(TOPOLOGY, lost).findUnknownMembers(TOPOLOGY)).isEmpty();
-        assertThat(in(FailureScope.in(TOPOLOGY, lost), "emea_4")).isEqualTo(lost);
+        assertThat(siteOf(FailureScope.in(TOPOLOGY, lost), "emea_4")).isEqualTo(lost);
     }
 
-    private static @Nullable SiteName in(ResolvedTopology topology, String name) {
+    private static @Nullable SiteName siteOf(ResolvedTopology topology, String name) {
         return topology.backbone()
                 .all()
                 .filter(s -> s.name().text().equals(name))

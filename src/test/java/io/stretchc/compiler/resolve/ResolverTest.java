@@ -7,6 +7,7 @@ import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.Ports;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Setting;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,28 +15,29 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ResolverTest {
     @ParameterizedTest
-    @CsvSource({"a, top", "b, site", "c, own"})
-    void theInnerLevelWins(String server, String from) {
-        ServerModel s = server(LEVELS, server);
+    @CsvSource({"a, top, 1s, 1", "b, site, 2s, 2", "c, own, 3s, 3"})
+    void serverSettingOverridesSiteDefaultWhichOverridesTopologyDefault(
+            String server, String from, String syncInterval, int maxConnections) {
+        ServerModel resolved = server(LEVELS, server);
 
-        assertThat(s.host()).isEqualTo(from + ".example");
-        assertThat(s.storeDir()).isEqualTo("/" + from + "/" + server);
-        assertThat(s.syncInterval()).isEqualTo(from.equals("top") ? "1s" : from.equals("site") ? "2s" : "3s");
-        assertThat(s.limits().maxConnections()).isEqualTo(from.equals("top") ? 1 : from.equals("site") ? 2 : 3);
+        assertThat(resolved.host()).isEqualTo(from + ".example");
+        assertThat(resolved.storeDir()).isEqualTo("/" + from + "/" + server);
+        assertThat(resolved.syncInterval()).isEqualTo(syncInterval);
+        assertThat(resolved.limits().maxConnections()).isEqualTo(maxConnections);
     }
 
     @Test
-    void eachSettingFallsBackByItself() {
-        ServerModel s = server(LEVELS, "b");
+    void eachSettingInheritsItsDefaultIndependently() {
+        ServerModel resolved = server(LEVELS, "b");
 
-        assertThat(s.ports().client()).isEqualTo(4001);
-        assertThat(s.ports().monitor()).isEqualTo(8002);
-        assertThat(s.limits().maxPayload()).isEqualTo(new Bytes(1024));
-        assertThat(s.monitoring().basePath()).isEqualTo("/nats");
+        assertThat(resolved.ports().client()).isEqualTo(4001);
+        assertThat(resolved.ports().monitor()).isEqualTo(8002);
+        assertThat(resolved.limits().maxPayload()).isEqualTo(new Bytes(1024));
+        assertThat(resolved.monitoring().basePath()).isEqualTo("/nats");
     }
 
     @Test
-    void tagsAddUpFromTheOutsideIn() {
+    void tagsAccumulateFromTopologyToSiteToServer() {
         assertThat(server(LEVELS, "a").tags()).containsExactly("unique:a", "t:top");
         assertThat(server(LEVELS, "b").tags()).containsExactly("unique:b", "t:top", "t:site");
         assertThat(server(LEVELS, "c").tags()).containsExactly("unique:c", "t:top", "t:site", "t:own");
@@ -54,19 +56,19 @@ class ResolverTest {
     }
 
     @Test
-    void whatNobodySaysHasADefault() {
-        ServerModel s = server("sites: [{ name: s, servers: [{ name: n }] }]\n", "n");
+    void undeclaredSettingsGetBuiltInDefaults() {
+        ServerModel resolved = server("sites: [{ name: s, servers: [{ name: n }] }]\n", "n");
 
-        assertThat(s.host()).isEqualTo("127.0.0.1");
-        assertThat(s.listen()).isEqualTo("0.0.0.0");
-        assertThat(s.storeDir()).isEqualTo("./n");
-        assertThat(s.ports()).isEqualTo(Ports.USUAL);
-        assertThat(s.votes()).isTrue();
-        assertThat(s.syncInterval()).isNull();
+        assertThat(resolved.host()).isEqualTo("127.0.0.1");
+        assertThat(resolved.listen()).isEqualTo("0.0.0.0");
+        assertThat(resolved.storeDir()).isEqualTo("./n");
+        assertThat(resolved.ports()).isEqualTo(Ports.USUAL);
+        assertThat(resolved.votes()).isTrue();
+        assertThat(resolved.syncInterval()).isNull();
     }
 
     @Test
-    void dataCentreAndRegionComeFromTheSiteUnlessTheServerSaysOtherwise() {
+    void dataCentreAndRegionComeFromTheSiteUnlessTheServerOverridesThem() {
         String yaml =
                 "sites: [{ name: s, dc: 1, region: eu, servers: [{ name: a }, { name: b, dc: 9, region: us }] }]\n";
 
@@ -75,7 +77,7 @@ class ResolverTest {
     }
 
     @Test
-    void theUniqueTagIsTheServersNameUnlessItSaysOtherwise() {
+    void uniqueTagDefaultsToTheServerName() {
         String yaml = "sites: [{ name: s, servers: [{ name: a }, { name: b, unique: rack7 }] }]\n";
 
         assertThat(server(yaml, "a").tags()).containsExactly("unique:a");
@@ -83,7 +85,7 @@ class ResolverTest {
     }
 
     @Test
-    void noUniqueTagIsMadeWhereTheServersBringTheirOwn() {
+    void noUniqueTagIsGeneratedIfUniqueValueIsTags() {
         String yaml = """
             format: 1
             cluster: { name: C, server_version: 2.10.27, unique_tag: "region:", unique_value: tags }
@@ -94,7 +96,7 @@ class ResolverTest {
     }
 
     @Test
-    void arbitersAndStandInsTakeNeitherTagsFromOutsideNorStreams() {
+    void arbitersAndStandInsInheritNoTagsAndExcludeStreams() {
         String yaml = """
             defaults: { tags: ["t:top"], host: top.example }
             sites:
@@ -115,7 +117,7 @@ class ResolverTest {
     }
 
     @Test
-    void replacementsCountOnFromTheGenerationThatRuns() {
+    void replacementsAreNumberedFromTheCurrentGeneration() {
         String yaml =
                 "sites: [{ name: s, replacements: 2, servers: [{ name: us_1 }, { name: us_2, generation: 1 }] }]\n";
         ClusterModel cluster = cluster(yaml);
@@ -126,9 +128,9 @@ class ResolverTest {
                 .containsExactly(names("us_1.1", "us_1.2", "us_2.2", "us_2.3"));
     }
 
-    /** Whoever writes the generation of a rebuilt server into the topology need not change its stand-in. */
+    /** Raising the generation of a rebuilt server must not require a change to its stand-in. */
     @Test
-    void aStandInIsForTheServerOfAnyGeneration() {
+    void standInTakesTheNameOfTheCurrentGeneration() {
         String yaml = "sites: [{ name: s, servers: [{ name: us_1, generation: 2 }, { name: us_2 }] },"
                 + " { name: t, stand_ins: [{ for: us_1 }, { for: us_2 }] }]\n";
 
@@ -152,7 +154,7 @@ class ResolverTest {
     }
 
     @Test
-    void everyServerIsARouteAndNoReserve() {
+    void routesListEveryServerAndNoStandby() {
         ClusterModel cluster = Topologies.resolve(Topologies.STRETCH).backbone();
 
         assertThat(cluster.routes())
@@ -179,7 +181,7 @@ class ResolverTest {
     }
 
     @Test
-    void twoSeedsOfEachSiteUnlessSaidOtherwise() {
+    void seedModeDefaultsToTwoSeedsPerSite() {
         String yaml = Topologies.STRETCH.replace("  domain: hub\n", "  domain: hub\n  routes: { mode: seeds }\n");
 
         assertThat(Topologies.resolve(yaml).backbone().routes()).hasSize(4);
@@ -207,13 +209,13 @@ class ResolverTest {
     }
 
     @Test
-    void addressesOfVersionSixStandInBrackets() {
+    void ipv6AddressIsFormattedInBrackets() {
         assertThat(new HostPort("fd00::1", 4222)).hasToString("[fd00::1]:4222");
         assertThat(new HostPort("nats.example", 4222)).hasToString("nats.example:4222");
     }
 
     @Test
-    void aServerThatTheSchemaFoundFaultWithIsDoubtful() {
+    void serverWithASchemaErrorIsDoubtful() {
         String yaml = "sites: [{ name: s, servers: [{ name: a, tgas: [x] }, { name: b }] }]\n";
 
         assertThat(server(yaml, "a").doubtful()).isTrue();
@@ -221,7 +223,7 @@ class ResolverTest {
     }
 
     @Test
-    void aFaultInCommonSettingsMakesAllDoubtfulThatShareThem() {
+    void schemaErrorInSiteDefaultsMakesOnlyTheServersOfThatSiteDoubtful() {
         String yaml =
                 "sites: [{ name: s, defaults: { tgas: [x] }, servers: [{ name: a }] }, { name: t, servers: [{ name: b"
                         + " }] }]\n";
@@ -278,6 +280,6 @@ class ResolverTest {
     }
 
     private static ServerName[] names(String... names) {
-        return java.util.Arrays.stream(names).map(ServerName::new).toArray(ServerName[]::new);
+        return Arrays.stream(names).map(ServerName::new).toArray(ServerName[]::new);
     }
 }

@@ -21,25 +21,25 @@ class StandbyFactoryTest {
     }
 
     @Test
-    void whatIsMadeHasTheTagsOfTheDeclaredOneAndAUniqueOneOfItsOwn() {
-        ServerModel made = factory(Topologies.STRETCH, "emea").arbiters(2).get(1);
+    void newArbiterHasTheTagsOfTheDeclaredOneAndItsOwnUniqueTag() {
+        ServerModel created = factory(Topologies.STRETCH, "emea").arbiters(2).get(1);
 
-        assertThat(made.tags()).containsExactly("unique:emea_5", "dc:nope", "ha:nope", "!jetstream");
-        assertThat(made.role()).isEqualTo(Role.ARBITER);
+        assertThat(created.tags()).containsExactly("unique:emea_5", "dc:nope", "ha:nope", "!jetstream");
+        assertThat(created.role()).isEqualTo(Role.ARBITER);
     }
 
     @Test
-    void withoutADeclaredOneAnArbiterIsLikeTheLastServerButNobodysCandidate() {
-        ServerModel made = factory(withoutArbiters(), "emea").arbiters(1).get(0);
+    void firstArbiterIsModelledOnTheLastServerAndMatchesNoPlacement() {
+        ServerModel created = factory(withoutArbiters(), "emea").arbiters(1).get(0);
 
-        assertThat(made.name()).isEqualTo(new ServerName("emea_4"));
-        assertThat(made.host()).isEqualTo("127.0.0.1");
-        assertThat(made.tags()).containsExactly("unique:emea_4", "dc:nope", "!jetstream");
-        assertThat(made.storeDir()).isEqualTo("./data/emea_4");
+        assertThat(created.name()).isEqualTo(new ServerName("emea_4"));
+        assertThat(created.host()).isEqualTo("127.0.0.1");
+        assertThat(created.tags()).containsExactly("unique:emea_4", "dc:nope", "!jetstream");
+        assertThat(created.storeDir()).isEqualTo("./data/emea_4");
     }
 
     @Test
-    void namesThatAreTakenAreSkipped() {
+    void arbiterNamesSkipNamesInUse() {
         String yaml = Topologies.STRETCH.replace("name: us_2,", "name: emea_5,");
 
         assertThat(names(factory(yaml, "emea").arbiters(3))).containsExactly("emea_4", "emea_6", "emea_7");
@@ -47,21 +47,21 @@ class StandbyFactoryTest {
 
     @ParameterizedTest
     @CsvSource({"n, n_2", "n9, n10", "n_009, n_10", "n_1.x, n_1.x_2", "9, 10", "a1b2, a1b3"})
-    void aNameIsCountedOn(String last, String next) {
+    void arbiterNameIncrementsTheNumberOfTheLastServer(String last, String next) {
         String yaml = withoutArbiters().replace("name: emea_3,", "name: " + last + ",");
 
         assertThat(names(factory(yaml, "emea").arbiters(1))).containsExactly(next);
     }
 
     @Test
-    void anArbiterNeverLooksLikeAReplacementOfItsNeighbour() {
+    void arbiterNameIgnoresTheGenerationSuffix() {
         String yaml = withoutArbiters().replace("name: emea_3,", "name: emea_3, generation: 1,");
 
         assertThat(names(factory(yaml, "emea").arbiters(2))).containsExactly("emea_4", "emea_5");
     }
 
     @Test
-    void portsAreFreeOnTheHost() {
+    void newArbitersGetPortsThatAreFreeOnTheHost() {
         ClusterModel cluster = Topologies.resolve(Topologies.STRETCH).backbone();
         List<ServerModel> all = new ArrayList<>(cluster.servers());
         all.addAll(factory(Topologies.STRETCH, "emea").arbiters(20));
@@ -73,7 +73,7 @@ class StandbyFactoryTest {
     }
 
     @Test
-    void theLoopbackInterfaceIsOneHostUnderAllItsNames() {
+    void allLoopbackNamesShareOneSetOfPorts() {
         String yaml = withoutArbiters()
                 .replace("{ name: us_1,", "{ name: us_1, host: localhost,")
                 .replace("client: 4220", "client: 4226");
@@ -82,14 +82,14 @@ class StandbyFactoryTest {
     }
 
     @Test
-    void portsBeyondTheLastStartAgainLow() {
+    void portSearchWrapsAroundAfter65535() {
         String yaml = withoutArbiters().replace("client: 4225", "client: 65535");
 
         assertThat(factory(yaml, "emea").arbiters(1).get(0).ports().client()).isEqualTo(1024);
     }
 
     @Test
-    void onlyTheLastPartOfTheStoreDirectoryIsTheName() {
+    void onlyTheLastOccurrenceOfTheNameInTheStoreDirectoryIsReplaced() {
         String yaml = withoutArbiters().replace("name: emea_3,", "name: da,");
 
         assertThat(factory(yaml, "emea").arbiters(1).get(0).storeDir()).isEqualTo("./data/da_2");
@@ -97,32 +97,32 @@ class StandbyFactoryTest {
 
     @Test
     void aStandInHasTheNameOfTheLostServerAndAStoreOfItsOwn() {
-        ServerModel made = factory(Topologies.STRETCH, "emea")
+        ServerModel created = factory(Topologies.STRETCH, "emea")
                 .standIns(List.of(new ServerName("us_2")))
                 .get(0);
 
-        assertThat(made.name()).isEqualTo(new ServerName("us_2"));
-        assertThat(made.role()).isEqualTo(Role.STAND_IN);
-        assertThat(made.storeDir()).isEqualTo("./data/us_2-stand-in");
-        assertThat(made.tags()).containsExactly("unique:us_2", "!jetstream");
+        assertThat(created.name()).isEqualTo(new ServerName("us_2"));
+        assertThat(created.role()).isEqualTo(Role.STAND_IN);
+        assertThat(created.storeDir()).isEqualTo("./data/us_2-stand-in");
+        assertThat(created.tags()).containsExactly("unique:us_2", "!jetstream");
     }
 
     @Test
-    void aDeclaredStandInIsUsed() {
+    void declaredStandInIsPreferredToANewOne() {
         String yaml = Topologies.STRETCH.replace(
                 "    preferred_leader: true\n",
                 "    preferred_leader: true\n    stand_ins: [{ for: us_2, ports: { client: 5000 } }]\n");
 
-        List<ServerModel> made =
+        List<ServerModel> created =
                 factory(yaml, "emea").standIns(List.of(new ServerName("us_1"), new ServerName("us_2")));
 
-        assertThat(names(made)).containsExactly("us_1", "us_2");
-        assertThat(made.get(1).ports().client()).isEqualTo(5000);
-        assertThat(made.get(0).ports().client()).isNotEqualTo(5000);
+        assertThat(names(created)).containsExactly("us_1", "us_2");
+        assertThat(created.get(1).ports().client()).isEqualTo(5000);
+        assertThat(created.get(0).ports().client()).isNotEqualTo(5000);
     }
 
     @Test
-    void aSiteWithoutServersTakesTheLastServerOnItsOwnHostAsPattern() {
+    void standbyInASiteWithoutServersUsesTheDefaultHostOfTheSite() {
         String yaml = Topologies.STRETCH.replace(
                 "placements:\n", "  - { name: apac, defaults: { host: apac.example } }\nplacements:\n");
 
