@@ -34,10 +34,10 @@ public final class DerivedStandbys {
                 backbone.reserves().stream().filter(r -> !r.derived()).toList());
         List<Site> sites = topology.source().sites();
         for (Site lost : sites) {
-            var reserves = RecoveryReserves.against(cluster, lost.name(), version);
-            if (reserves.stopped() && !reserves.isSufficient()) {
+            var coverage = RecoveryReserves.against(cluster, lost.name(), version);
+            if (coverage.stopped() && !coverage.isSufficient()) {
                 findSurvivingSite(sites, lost)
-                        .ifPresent(site -> byLostSite.put(lost.name(), deriveMissing(reserves, site)));
+                        .ifPresent(site -> byLostSite.put(lost.name(), deriveMissing(coverage, site)));
             }
         }
     }
@@ -75,14 +75,14 @@ public final class DerivedStandbys {
                 .findFirst();
     }
 
-    private List<ServerModel> deriveMissing(RecoveryReserves reserves, Site survivor) {
+    private List<ServerModel> deriveMissing(RecoveryReserves coverage, Site survivor) {
         var factory = new ReserveFactory(cluster, survivor).avoidingNames(ServerModel.names(all()));
-        Technique technique = Technique.bestOn(reserves.version());
+        Technique technique = Technique.bestOn(coverage.version());
         return switch (technique) {
-            case ARBITER, NEW_SERVERS -> factory.newArbiters(reserves.further(technique) - reserves.arbiters());
+            case ARBITER, NEW_SERVERS -> factory.newArbiters(coverage.further(technique) - coverage.arbiters());
             case STAND_INS -> {
-                List<ServerName> uncovered = reserves.lost().stream()
-                        .filter(name -> !reserves.standIns().contains(name))
+                List<ServerName> uncovered = coverage.lost().stream()
+                        .filter(name -> !coverage.standIns().contains(name))
                         .toList();
                 yield factory.standIns(uncovered);
             }

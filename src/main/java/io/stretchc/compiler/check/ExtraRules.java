@@ -73,8 +73,8 @@ record ExtraRules(
                 .flatMap(ClusterModel::all)
                 .anyMatch(ExtraRules::hasExtraRemotes);
         List<ServerModel> servers = clusters.stream().flatMap(ClusterModel::all).toList();
-        boolean leafAccount = clusters.stream().anyMatch(c -> c.leafAccount() != null);
-        new ExtraRules(diagnostics, servers, topology.backbone().version(), remotesConflict, leafAccount)
+        boolean hasLeafAccount = clusters.stream().anyMatch(c -> c.leafAccount() != null);
+        new ExtraRules(diagnostics, servers, topology.backbone().version(), remotesConflict, hasLeafAccount)
                 .checkTopology(topology);
     }
 
@@ -120,8 +120,8 @@ record ExtraRules(
                 (block, port) -> checkListenerExists(cluster, defaults, path.child("defaults"), block, port));
     }
 
-    private void checkServers(List<ServerSpec> all, Path path) {
-        path.each(all, (server, serverPath) -> checkServerExtra(server.settings(), serverPath));
+    private void checkServers(List<ServerSpec> specs, Path path) {
+        path.each(specs, (server, serverPath) -> checkServerExtra(server.settings(), serverPath));
     }
 
     private void checkAccounts(Access access, Path base) {
@@ -204,9 +204,7 @@ record ExtraRules(
         checkSyntax(settings.extra(), extra);
         for (Setting.Named entry : settings.extra().entries()) {
             String name = canonicalName(KnownSettings.TOP, entry);
-            if (GeneratedSettings.has(KnownSettings.TOP, name)
-                    && !name.equals(INCLUDE)
-                    && !isNotGeneratedFor(name, name)) {
+            if (GeneratedSettings.has(KnownSettings.TOP, name) && !name.equals(INCLUDE) && !isLeftToExtra(name, name)) {
                 reportCollision(entry.name(), extra.child(entry.name()));
             } else if (GeneratedSettings.block(name)) {
                 checkGeneratedBlock(name, entry, extra.child(entry.name()));
@@ -215,10 +213,10 @@ record ExtraRules(
     }
 
     /**
-     * Returns whether a conditionally generated setting is generated for none of the servers that have {@code
-     * extraKey}.
+     * Returns whether a monitoring or advertise setting is free for use in {@code extra}, because it is generated for
+     * none of the servers that have {@code extraKey} there.
      */
-    private boolean isNotGeneratedFor(String name, String extraKey) {
+    private boolean isLeftToExtra(String name, String extraKey) {
         boolean monitoring = MONITORING_SETTINGS.contains(name);
         return (monitoring || ADVERTISE_SETTINGS.contains(name))
                 && servers.stream()
@@ -300,7 +298,7 @@ record ExtraRules(
             boolean notGenerated = switch (name) {
                 case "remotes" -> isLeafnodes && !remotesConflict;
                 case "authorization" -> isLeafnodes && !hasLeafAccount;
-                case ADVERTISE -> isNotGeneratedFor(ADVERTISE, block);
+                case ADVERTISE -> isLeftToExtra(ADVERTISE, block);
                 default -> false;
             };
             if (GeneratedSettings.has(block, name) && !mqttWithoutPort && !notGenerated) {

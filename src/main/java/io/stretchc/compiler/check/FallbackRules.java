@@ -148,7 +148,7 @@ final class FallbackRules implements Rule {
                             .isEmpty();
         }
 
-        /** Returns whether the streams regain their replicas after the loss of this server, in as many sites as before. */
+        /** Returns whether the streams regain their replicas without this server, in as many sites as before. */
         private boolean canReplace(ServerModel lost) {
             List<ServerModel> survivors = without(candidates.matching(), lost);
             if (canPlace(survivors, replicas)) {

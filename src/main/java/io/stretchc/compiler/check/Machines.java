@@ -31,7 +31,7 @@ final class Machines {
     }
 
     /** Returns whether two servers of one machine listen on the same address, or one of them on all addresses. */
-    static boolean haveOverlappingListenAddresses(ServerModel first, ServerModel second) {
+    static boolean isListenAddressShared(ServerModel first, ServerModel second) {
         String firstAddress = normalize(first.listen());
         String secondAddress = normalize(second.listen());
         return firstAddress.equals(secondAddress) || isWildcard(firstAddress) || isWildcard(secondAddress);

@@ -67,10 +67,10 @@ final class PlacementRules implements Rule {
         var withoutQuorum = new ArrayList<String>();
         for (StreamSpec stream : source.streams()) {
             PlacementCandidates candidates = byPlacement.get(stream.placement());
-            int surviving = stream.replicas()
-                    - (candidates == null || candidates.hasDoubtfulServer()
-                            ? 0
-                            : candidates.maxReplicasIn(site.name()));
+            if (candidates == null || candidates.hasDoubtfulServer()) {
+                continue;
+            }
+            int surviving = stream.replicas() - candidates.maxReplicasIn(site.name());
             boolean odd = stream.replicas() % 2 == 1; // An even number of replicas is reported as PL110.
             if (odd && surviving > 0 && surviving <= stream.replicas() / 2) {
                 withoutQuorum.add(

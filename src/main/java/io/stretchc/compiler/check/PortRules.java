@@ -33,9 +33,9 @@ final class PortRules implements Rule {
         Map<String, ServerModel> stores = new HashMap<>();
         for (ClusterModel cluster : topology.clusters()) {
             // A replacement uses the address of the server that it replaces, and never runs beside it.
-            cluster.all().filter(s -> s.role() != Role.REPLACEMENT).forEach(s -> {
-                checkPorts(s, cluster, ports, diagnostics);
-                checkStoreDirectory(s, stores, diagnostics);
+            cluster.all().filter(server -> server.role() != Role.REPLACEMENT).forEach(server -> {
+                checkPorts(server, cluster, ports, diagnostics);
+                checkStoreDirectory(server, stores, diagnostics);
             });
         }
         checkRequiredListeners(topology, diagnostics);
@@ -53,7 +53,7 @@ final class PortRules implements Rule {
             for (String machine : Machines.namesOf(server)) {
                 List<PortUse> others = inUse.computeIfAbsent(machine + " " + port, k -> new ArrayList<>());
                 PortUse other = others.stream()
-                        .filter(o -> Machines.haveOverlappingListenAddresses(o.server(), server))
+                        .filter(o -> Machines.isListenAddressShared(o.server(), server))
                         .findFirst()
                         .orElse(null);
                 others.add(current);

@@ -37,7 +37,7 @@ public final class RuleSet {
             MappingRules::check,
             new DurabilityRules());
 
-    /** The only invariant of {@code verify} that a topology can accept: that servers run the compiled configurations. */
+    /** The only {@code verify} invariant that a topology can accept: that servers run the compiled configurations. */
     private static final String RUNNING_CONFIGURATION_CODE = "IV108";
 
     private RuleSet() {}

@@ -161,9 +161,9 @@ final class StorageRules implements Rule {
     }
 
     /**
-     * Checks what an account's streams reserve against its limit. A stream with {@code max_bytes} reserves them in full,
-     * once per replica, when it is created; a stream that no longer fits is refused with 500/10047 (2.9.10, 2.12.15,
-     * 2.15.1); 2.10.27 can let one more in.
+     * Checks the storage that the streams of an account reserve against its limit. Creating a stream with {@code
+     * max_bytes} reserves them in full, once per replica. A stream that no longer fits is rejected with 500/10047
+     * (2.9.10, 2.12.15, 2.15.1); 2.10.27 can admit one more.
      */
     private static void checkStreamsFitAccounts(Topology source, Diagnostics diagnostics) {
         Path.ROOT.child("accounts").each(source.access().accounts(), (account, path) -> {

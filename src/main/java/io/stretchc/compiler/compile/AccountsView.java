@@ -76,7 +76,7 @@ final class AccountsView {
                 "settings", settings);
     }
 
-    /** The users and mappings of the global account are written outside the {@code accounts} block. */
+    /** The users and mappings of the global account are written at the top level. */
     private static Map<String, Object> globalAccountValues(AccountSpec account) {
         Password token = account.users().stream()
                 .filter(UserSpec::token)

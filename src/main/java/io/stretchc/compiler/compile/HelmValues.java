@@ -37,7 +37,7 @@ public final class HelmValues {
     /** Top-level settings that the chart generates from other values, so they are not merged into its configuration. */
     private static final List<String> SET_BY_CHART = List.of("server_name", "host", "port", "http_port", "tls");
 
-    /** Matches {@code cert_file} and {@code key_file}, joined by a space, if they are in the same absolute directory. */
+    /** Matches a certificate and a key path, joined by a space, that are in the same absolute directory. */
     private static final Pattern CERT_AND_KEY = Pattern.compile("(/[^$]+)/([^/$]+) \\1/([^/$]+)");
 
     private final ClusterModel cluster;
@@ -271,7 +271,10 @@ public final class HelmValues {
         return values;
     }
 
-    /** The certificate comes from a Kubernetes secret if the chart can mount one at its directory, which works only once. */
+    /**
+     * The certificate comes from a Kubernetes secret if the chart can mount one at its directory. Each directory can be
+     * mounted only once.
+     */
     private Map<String, Object> tlsValues(String listener, ConfBlock tls) {
         var values = new LinkedHashMap<String, Object>();
         values.put("enabled", true);

@@ -84,19 +84,22 @@ public final class StreamEdit {
         return new StreamEdit(config, spec, dropped).findChanges();
     }
 
-    /** The changes between two declarations of a stream. */
+    /** Returns the changes between two declarations of a stream. */
     public static List<StreamSettingChange> between(StreamSpec before, StreamSpec after) {
         return changes(StreamRequest.of(before, List.of()), after, droppedSettings(before, after));
     }
 
-    /** The settings that only the earlier declaration has, among those that an omitted key would leave unchanged. */
+    /**
+     * Returns the settings that only the earlier declaration has, among those that an omitted key would leave
+     * unchanged.
+     */
     public static List<String> droppedSettings(StreamSpec before, StreamSpec after) {
         SortedSet<String> settings = optionalSettings(declaration(before));
         settings.removeAll(optionalSettings(declaration(after)));
         return List.copyOf(settings);
     }
 
-    /** The body of the {@code STREAM.UPDATE} that makes these changes and no others. */
+    /** Returns the body of the {@code STREAM.UPDATE} that makes these changes and no others. */
     public static String apply(String config, List<StreamSettingChange> changes) {
         var settings = new StreamSettings(config);
         changes.forEach(change -> settings.set(change.setting(), change.newValue()));

@@ -39,7 +39,7 @@ public record StreamSettingChange(
         return JsonText.tree(after);
     }
 
-    /** The entries of a new value that is a list of texts, such as the subjects. */
+    /** Returns the items of a new value that is a list of strings, such as the subjects. */
     public List<String> newTexts() {
         return JsonText.texts(newValue());
     }
@@ -63,7 +63,7 @@ public record StreamSettingChange(
                 + quoted(expected) + " to " + quoted(newValue()));
     }
 
-    /** The old value as a statement, such as {@code `max_age` is `1h`}. */
+    /** Describes the old value, as in {@code `max_age` is `1h`}. */
     public String describeOldValue() {
         return Messages.of(setting) + " is " + quoted(JsonText.tree(before));
     }

@@ -40,7 +40,7 @@ public final class StreamSettings {
         return setting.split("\\.", 2)[0];
     }
 
-    /** The metadata key or source name of a setting; the setting itself if it is a whole field. */
+    /** Returns the metadata key or source name of a setting, or the setting itself if it is a plain field. */
     static String key(String setting) {
         return setting.substring(setting.indexOf('.') + 1);
     }
@@ -68,7 +68,7 @@ public final class StreamSettings {
         return !areEquivalent(setting, get(setting), ABSENT);
     }
 
-    /** The settings that stand for its metadata keys. */
+    /** Returns a setting name for each metadata key. */
     List<String> metadataSettings() {
         return config.path(METADATA)
                 .propertyStream()
@@ -76,12 +76,12 @@ public final class StreamSettings {
                 .toList();
     }
 
-    /** The settings that stand for its sources. */
+    /** Returns a setting name for each distinct source. */
     List<String> sourceSettings() {
         return sourceNames().stream().map(name -> SOURCES + "." + name).toList();
     }
 
-    /** The names of the streams that it sources, each once. */
+    /** Returns the distinct names of the source streams. */
     public List<String> sourceNames() {
         return config.path(SOURCES)
                 .valueStream()
@@ -90,7 +90,6 @@ public final class StreamSettings {
                 .toList();
     }
 
-    /** The name of the stream that it mirrors. */
     public Optional<String> mirrorName() {
         return Optional.ofNullable(
                 config.path(StreamRequest.MIRROR).path("name").textValue());
@@ -103,7 +102,7 @@ public final class StreamSettings {
                 .toList();
     }
 
-    /** The value of the setting for sources of one name. */
+    /** Combines the sources of one name into the value of their setting. */
     static JsonNode asValue(List<JsonNode> sources) {
         return switch (sources.size()) {
             case 0 -> ABSENT;
@@ -145,7 +144,7 @@ public final class StreamSettings {
                 : normalized(setting, first).equals(normalized(setting, second));
     }
 
-    /** A text that is equal for equivalent values, and empty for the default. */
+    /** Returns a string that is equal for equivalent values, and empty for the default. */
     private static String normalized(String name, JsonNode value) {
         if (value.isObject()) {
             var fields = new TreeMap<String, String>();
@@ -170,7 +169,7 @@ public final class StreamSettings {
         return value.asBoolean() ? "true" : "";
     }
 
-    /** The text that means the same as an absent field. */
+    /** Returns the string value that means the same as an absent field. */
     private static String defaultText(String name) {
         return switch (name) {
             case "compression" -> "none";

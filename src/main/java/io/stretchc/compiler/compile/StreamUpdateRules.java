@@ -53,7 +53,7 @@ public final class StreamUpdateRules {
         };
     }
 
-    /** The reasons why the changes do not fit the settings that the stream keeps, as clauses; empty if they fit. */
+    /** Returns a clause for each conflict between the changes and the other settings of the stream. */
     public static List<String> incompatibilities(String config, List<StreamSettingChange> changes) {
         var result = new StreamSettings(StreamEdit.apply(config, changes));
         List<String> changed = changes.stream().map(StreamSettingChange::field).toList();
@@ -121,7 +121,7 @@ public final class StreamUpdateRules {
         return newLimit < parseLimit(change.before()) && newLimit / 2 < held;
     }
 
-    /** The number of messages that such a change deletes of those stored now; empty if only the server can tell. */
+    /** Returns how many stored messages a lower limit deletes; empty if only the server can tell. */
     public static OptionalLong deletedMessages(SettingChange change, long messages, long bytes) {
         if (change.name().equals("max_msgs")) {
             return OptionalLong.of(Math.max(0, messages - parseLimit(change.after())));

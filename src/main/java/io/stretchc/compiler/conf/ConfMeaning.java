@@ -137,15 +137,15 @@ public final class ConfMeaning {
             String itemKind = name.equals("urls") ? kind : innerOrUnknown;
             return list.isEmpty() ? null : normalizeList(list, itemKind, name);
         }
-        if (name.equals(
-                "include")) { // The path is relative to the including file, which need not be that of the server.
+        if (name.equals("include")) {
+            // The path is relative to the including file, which need not be that of the server.
             return value.toString().replaceAll("(?<=^|, )(\\.\\.?/)+", "");
         }
         if (LIST_SETTINGS.contains(name) && value instanceof String) {
             return normalizeList(List.of(value), kind, name);
         }
-        Object timed = DURATION_SETTING.matcher(name).matches() ? Numbers.normalizeDuration(value) : value;
-        return kind.equals("jetstream") || kind.equals("account_jetstream") ? Numbers.parseStorageSize(timed) : timed;
+        Object scalar = DURATION_SETTING.matcher(name).matches() ? Numbers.normalizeDuration(value) : value;
+        return kind.equals("jetstream") || kind.equals("account_jetstream") ? Numbers.parseStorageSize(scalar) : scalar;
     }
 
     private static List<Object> normalizeList(List<?> list, String kind, String name) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfReader {
     private static final int MAX_DEPTH = 100;
 
-    /** Matches a date, an IP address, a decimal, or an integer or size. Any character may follow these. */
+    /** Matches a date, an IP address, a decimal, an integer or size before a terminator, or a negative integer. */
     private static final Pattern NUMBER = Pattern.compile("""
             \\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ
             | -?\\d++\\.\\d++(\\.[0-9.:-]*+)?
@@ -75,8 +75,8 @@ public final class ConfReader {
      *
      * @param environment gives the value of an environment variable, or null if it is not set
      */
-    public ConfReader(IncludeSource files, UnaryOperator<@Nullable String> environment) {
-        this.includes = files;
+    public ConfReader(IncludeSource includes, UnaryOperator<@Nullable String> environment) {
+        this.includes = includes;
         this.environment = environment;
     }
 
@@ -438,7 +438,7 @@ public final class ConfReader {
         /** An unquoted value may have the escapes of a double-quoted one, and is then always a string. */
         private String readUnquotedWithEscapes() throws ConfException {
             String value = readEscapedUntil(UNQUOTED_TERMINATORS);
-            skipUnquoted("");
+            skipIfNext('\'');
             return value;
         }
 
@@ -446,8 +446,8 @@ public final class ConfReader {
         private String readRawUntil(String closing) throws ConfException {
             int end = text.indexOf(closing, position + 1);
             if (end < 0) {
-                String what = closing.length() == 1 ? "closing `" + closing + "`" : "`)` on a line of its own";
-                throw syntaxError(position, "the text that begins here has no %s.", what);
+                String expected = closing.length() == 1 ? "closing `" + closing + "`" : "`)` on a line of its own";
+                throw syntaxError(position, "the text that begins here has no %s.", expected);
             }
             String inside = text.substring(position + 1, end);
             position = end + closing.length();
@@ -476,10 +476,10 @@ public final class ConfReader {
 
         private char readEscape() throws ConfException {
             char character = position < text.length() ? text.charAt(position++) : ' ';
-            int known = "\"\\tnr".indexOf(character);
-            isExact &= known == 0 || known == 1;
-            if (known >= 0) {
-                return "\"\\\t\n\r".charAt(known);
+            isExact &= character == '"' || character == '\\';
+            int index = "\"\\tnr".indexOf(character);
+            if (index >= 0) {
+                return "\"\\\t\n\r".charAt(index);
             }
             String digits = text.substring(position, Math.min(position + 2, text.length()));
             if (character != 'x' || !digits.matches("[0-9A-Fa-f]{2}")) {

@@ -43,7 +43,9 @@ public final class Numbers {
         return count << (10 * power);
     }
 
-    /** Formats a duration in its largest exact unit; a bare number means seconds. Other values are returned unchanged. */
+    /**
+     * Formats a duration in its largest exact unit; a bare number means seconds. Other values are returned unchanged.
+     */
     static Object normalizeDuration(Object value) {
         if (value instanceof Number seconds) {
             return formatDuration(Math.round(seconds.doubleValue() * NANOS_PER_SECOND));

@@ -72,8 +72,8 @@ public record OutputDirectory(Path root, String topology) {
     }
 
     /**
-     * Finds the changes that write some files and remove none. A file that the manifest does not list is not added to it, so
-     * that a later complete compile neither misses nor removes it.
+     * Finds the changes that write some files and remove none. A file that the manifest does not list is not added to
+     * it, so that a later complete compile neither misses nor removes it.
      *
      * @param files the text of each file, by its path below the root
      */

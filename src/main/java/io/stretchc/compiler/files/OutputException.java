@@ -10,10 +10,10 @@ public final class OutputException extends Exception {
     private final Code code;
     private final String fix;
 
-    public OutputException(Code code, String message, String fix) {
+    public OutputException(Code code, String message, String remedy) {
         super(message);
         this.code = code;
-        this.fix = fix;
+        this.fix = remedy;
     }
 
     // REMOVE: new OutputException(code, message, remedy)

@@ -31,9 +31,9 @@ public final class ReserveFactory {
     public ReserveFactory(ClusterModel cluster, Site site) {
         this.cluster = cluster;
         this.site = site;
-        cluster.all().forEach(s -> {
-            usedNames.add(s.name().text());
-            s.ports().byPurpose().values().forEach(p -> usedSockets.add(socketKey(s.host(), p)));
+        cluster.all().forEach(server -> {
+            usedNames.add(server.name().text());
+            server.ports().byPurpose().values().forEach(port -> usedSockets.add(socketKey(server.host(), port)));
         });
     }
 

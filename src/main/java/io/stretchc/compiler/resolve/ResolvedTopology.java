@@ -27,13 +27,13 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
 
     /** Returns a copy with additional standby servers. One whose name and role already exist is skipped. */
     public ResolvedTopology withStandbys(List<ServerModel> standbys) {
-        var reserves = new ArrayList<>(backbone.reserves());
+        var combined = new ArrayList<>(backbone.reserves());
         for (ServerModel standby : standbys) {
-            if (reserves.stream().noneMatch(r -> r.name().equals(standby.name()) && r.role() == standby.role())) {
-                reserves.add(standby);
+            if (combined.stream().noneMatch(r -> r.name().equals(standby.name()) && r.role() == standby.role())) {
+                combined.add(standby);
             }
         }
-        return new ResolvedTopology(source, backbone.withReserves(reserves), leafClusters, doubts);
+        return new ResolvedTopology(source, backbone.withReserves(combined), leafClusters, doubts);
     }
 
     /** Returns whether the servers of a cluster are unknown, because the part that lists them has a schema error. */

@@ -37,7 +37,9 @@ public record Resolver(Topology topology, Doubts doubts) {
         var leafClusters = new ArrayList<ClusterModel>();
         Path.ROOT
                 .child("leaf_clusters")
-                .each(topology.leafClusters(), (leaf, at) -> leafClusters.add(resolveLeafCluster(leaf, backbone, at)));
+                .each(
+                        topology.leafClusters(),
+                        (leaf, leafPath) -> leafClusters.add(resolveLeafCluster(leaf, backbone, leafPath)));
         return new ResolvedTopology(topology, backbone, leafClusters, doubts);
     }
 

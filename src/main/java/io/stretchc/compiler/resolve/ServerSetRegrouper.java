@@ -7,7 +7,7 @@ import io.stretchc.language.topology.SiteName;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Moves the members of a {@link FailureScope.ServerSet} out of their sites, into a new site that is named after the set. */
+/** Moves the members of a {@link FailureScope.ServerSet} out of their sites, into a new site named after the set. */
 final class ServerSetRegrouper {
     private final ResolvedTopology topology;
     private final FailureScope.ServerSet scope;
@@ -19,7 +19,7 @@ final class ServerSetRegrouper {
         this.newSite = scope.siteName();
     }
 
-    /** Returns the regrouped topology. A site that loses all its servers stays in it, since placements still name it. */
+    /** Returns the regrouped topology. A site that loses all its servers remains, since placements still name it. */
     ResolvedTopology regroup() {
         var sites = new ArrayList<Site>();
         var moved = new ArrayList<ServerSpec>();

@@ -81,12 +81,13 @@ class StreamRequestTest {
     /** Fails when a setting is added to {@link StreamSpec.Config} but not to the request. */
     @Test
     void everyDeclarableSettingIsSentInAFixedOrder() {
-        String request = request("""
-    \s - { name: foo, account: APP, replicas: 1, description: d, subjects: [a], discard_new_per_subject: true,
+        String stream = """
+        { name: foo, account: APP, replicas: 1, description: d, subjects: [a], discard_new_per_subject: true,
         max_msgs: 1, max_bytes: 2, max_age: 3s, max_msgs_per_subject: 4, max_msg_size: 5, max_consumers: 6,
         duplicate_window: 1s, compression: s2, allow_direct: true, mirror_direct: true, allow_rollup: true,
         deny_delete: true, deny_purge: true, no_ack: true, first_seq: 7, mirror: { name: m },
-        sources: [{ name: s }], republish: { dest: r }, subject_transform: { dest: t }, metadata: { k: v } }""");
+        sources: [{ name: s }], republish: { dest: r }, subject_transform: { dest: t }, metadata: { k: v } }""";
+        String request = request("  - " + stream.replace('\n', ' '));
 
         var expected = new ArrayList<>(List.of("name"));
         Stream.of(StreamSpec.Config.class.getRecordComponents())
