@@ -2,7 +2,6 @@ package io.stretchc.recovery.run;
 
 import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
-import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -188,7 +187,7 @@ final class ApplySession {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        if (clock().nanos() - decided > Engine.SUSPENDED.toNanos()) {
+                        if (clock().nanos() - decided > ClusterPoller.SUSPENSION_THRESHOLD.toNanos()) {
                             return Call.Reply.passing("This run was suspended before the call was made.");
                         }
                         return call.making().make();
@@ -233,12 +232,5 @@ final class ApplySession {
     void note(Step step, String text) throws RecorderFault {
         write(new Entry.Note(clock().now(), step.id(), text));
         listener().say("  " + text);
-    }
-
-    /** Replies of drivers go to the operator, replies of servers to the journal. */
-    void answered(Step step, String text) {
-        if (step.action().is(NEEDS_DRIVER)) {
-            text.lines().forEach(line -> listener().say("  " + line));
-        }
     }
 }

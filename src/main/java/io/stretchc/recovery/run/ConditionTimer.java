@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -13,13 +14,13 @@ final class ConditionTimer {
     }
 
     /** Records the condition's current value, and returns whether it has been true for longer than the duration. */
-    boolean hasLasted(Object key, boolean isTrue, long nanos) {
+    boolean hasLasted(Object key, boolean isTrue, Duration duration) {
         if (!isTrue) {
             reset(key);
             return false;
         }
         long now = clock.nanos();
-        return now - startNanos.computeIfAbsent(key, unused -> now) > nanos;
+        return now - startNanos.computeIfAbsent(key, unused -> now) > duration.toNanos();
     }
 
     void reset(Object key) {

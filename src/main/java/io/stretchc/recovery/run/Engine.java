@@ -25,6 +25,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,39 +37,69 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Carries out a plan. A step is done when its result is observed, so that another run can continue after an interruption at any point and reach the same end.
+ * Applies a plan to a live cluster. A step is done when its result is observed, not when its call returns.
+ *
+ * <ol>
+ *   <li><b>Select the steps.</b> Skip those that the journal records as done, and those after the step to pause at. The
+ *       preflight check and the final verification run again in every run.
+ *   <li><b>Group them.</b> {@link ParallelGroup} puts the steps of different streams into chains that may run at the
+ *       same time. Groups run one after the other.
+ *   <li><b>Before each group,</b> check that no other run holds the cluster lock, and remove again any server that
+ *       rejoined the meta group after its removal.
+ *   <li><b>Poll until the group is done.</b> In each round:
+ *       <ol>
+ *         <li>Take a snapshot ({@link ClusterPoller}), and stop at any sign of split-brain ({@link SplitBrainGuard}).
+ *         <li>Repeat finished steps whose effect has lapsed: a quorum rescue or a leader move.
+ *         <li>Start waiting chains, within the limits on concurrent moves.
+ *         <li>Advance the current step of each running chain ({@link StepExecution}). The step finishes, starts a
+ *             repair, makes its call, waits, or stops the run.
+ *         <li>Sleep until a call returns or the poll interval ends.
+ *       </ol>
+ *   <li><b>Finish.</b> Write {@link Entry.Finished} with the invariants that are still violated.
+ * </ol>
+ *
+ * <p><b>Resuming.</b> A run can be killed at any point. Every call is in the journal before it is made, and the next run
+ * gets that journal as its {@link Progress}. It follows the same algorithm: an unfinished step begins again, is done at
+ * once if its postconditions hold, and otherwise repeats its call, so every call must be safe to repeat. If the journal
+ * is lost, {@link ObservedProgress} reconstructs one from the cluster.
+ *
+ * <p><b>Threads.</b> All decisions are made on the thread that calls {@link #run}. Only calls run on the executor.
  */
 public final class Engine {
-    /** The time without any activity after which the process must have been suspended, by Ctrl-Z or by its machine. */
-    static final Duration SUSPENDED = Duration.ofSeconds(5);
+    private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
-    private static final Duration OUTDATED = Duration.ofMinutes(1);
-    private static final Duration OUT_OF_SIGHT = Duration.ofSeconds(30);
-    private static final Duration SHORTEST = Duration.ofMillis(20);
-    private static final Duration LEAST = Duration.ofMillis(30);
-    private static final Duration LONGEST = Duration.ofMillis(300);
-    private static final Duration SLICE = Duration.ofMillis(5);
-    private static final Duration TELL = Duration.ofSeconds(2);
+    /** The poll interval after a round with progress. It grows by half with each round without. */
+    private static final Duration INITIAL_POLL_INTERVAL = Duration.ofMillis(20);
+
+    /** The poll interval grows to the time that a snapshot takes, within these bounds. */
+    private static final Duration MIN_IDLE_POLL_INTERVAL = Duration.ofMillis(30);
+
+    private static final Duration MAX_IDLE_POLL_INTERVAL = Duration.ofMillis(300);
+    private static final Duration REPLY_CHECK_INTERVAL = Duration.ofMillis(5);
+    private static final Duration WAIT_REPORT_INTERVAL = Duration.ofSeconds(2);
+
     private final Setup setup;
-    private final SplitBrainGuard guard;
-    private final ApplySession run;
-    private @Nullable ClusterSnapshot seen;
-    private @Nullable ClusterSnapshot earlier;
-    private long seenAt;
-    private long lookTook;
-    private long activeAt;
-    private long added;
+    private final ApplySession session;
+    private final SplitBrainGuard splitBrainGuard;
+    private final ClusterPoller poller;
+    private Duration pollingOverhead = Duration.ZERO;
     private long repeatedAt;
     private Optional<CompletableFuture<Call.Reply>> again = Optional.empty();
 
     /**
-     * The settings of a run.
+     * The plan, the collaborators and the limits of a run.
      *
+     * @param recorder writes the journal
+     * @param pace the source of time
+     * @param voice receives the progress messages for the operator
+     * @param judge verifies the cluster at the end of the plan, and the configurations of servers
      * @param moves how many streams may move at the same time
-     * @param bytes the greatest total size of such streams; a single larger one may still move. Streams without a leader do
-     * not count: clients cannot use them before they have moved
+     * @param bytes the maximum total size of the streams that move at the same time; a larger stream moves alone.
+     *     Streams without a leader do not count, because clients cannot use them until they have moved
      */
     public record Setup(
             Plan plan,
@@ -83,9 +114,9 @@ public final class Engine {
             int moves,
             long bytes) {}
 
-    /** The ways in which a run ends. */
+    /** The result of a run that did not fail. */
     public sealed interface End {
-        /** All steps are done; the conditions that do not hold at the end are listed as sentences. */
+        /** All steps are done; {@code broken} has one sentence for each invariant that is still violated. */
         record Finished(List<String> broken) implements End {}
 
         /** The run paused after the requested step. */
@@ -93,71 +124,201 @@ public final class Engine {
     }
 
     /**
-     * Creates an engine.
+     * Creates an engine for one run.
      *
-     * @param progress the progress of earlier runs
-     * @param threads the threads on which calls are made
+     * @param progress the progress of earlier runs; the engine adds the entries of this run to it
+     * @param threads the executor on which calls are made
      */
     public Engine(Setup setup, Progress progress, Executor threads) {
         this.setup = setup;
-        this.guard = new SplitBrainGuard(setup.plan(), setup.topology().backbone());
-        this.run = new ApplySession(setup, progress, threads);
+        this.session = new ApplySession(setup, progress, threads);
+        this.splitBrainGuard =
+                new SplitBrainGuard(setup.plan(), setup.topology().backbone());
+        this.poller = new ClusterPoller(session);
     }
 
     /**
-     * Carries out the plan.
+     * Applies the plan.
      *
-     * @param pauseAfter the step to pause after; null to go to the end
+     * @param pauseAfter the step to pause after; null to run to the end
+     * @throws ApplyFailure if the run cannot continue; the message says whether to resume or to create a new plan
      */
     public End run(@Nullable StepId pauseAfter) throws ApplyFailure, RecorderFault {
-        long begun = setup.pace().nanos();
-        List<Step> steps = setup.plan().steps();
-        int end = steps.size();
-        for (int i = 0; i < steps.size(); i++) {
-            end = steps.get(i).id().equals(pauseAfter) ? i + 1 : end;
-        }
-        List<Step> open = steps.subList(0, end).stream()
-                .filter(s -> !run.progress.done(s.id()) || looksAgain(s.action()))
+        var sinceStart = new ElapsedTimer(session.clock());
+        List<Step> selected = stepsUpTo(pauseAfter);
+        List<Step> pending = selected.stream()
+                .filter(step -> !session.progress.done(step.id()) || isRepeatedInEveryRun(step.action()))
                 .toList();
+        LOG.debug("Running {} of {} steps", pending.size(), setup.plan().steps().size());
         try {
-            for (ParallelGroup block : ParallelGroup.partition(open)) {
-                if (block.changesCluster()) {
+            for (ParallelGroup group : ParallelGroup.partition(pending)) {
+                if (group.changesCluster()) {
                     checkLock();
                 }
                 removeAgain();
-                carryOut(block);
+                runGroup(group);
             }
         } finally {
-            run.flushReports();
+            session.flushReports();
         }
-        if (end < steps.size()) {
-            return new End.Paused(steps.get(end - 1).id());
+        if (selected.size() < setup.plan().steps().size()) {
+            return new End.Paused(selected.get(selected.size() - 1).id());
         }
-        long millis = (setup.pace().nanos() - begun) / 1_000_000;
-        run.write(new Entry.Finished(setup.pace().now(), millis, added / 1_000_000, run.brokenInvariants));
-        return new End.Finished(run.brokenInvariants);
+        session.write(new Entry.Finished(
+                session.clock().now(),
+                sinceStart.elapsed().toMillis(),
+                pollingOverhead.toMillis(),
+                session.brokenInvariants));
+        return new End.Finished(session.brokenInvariants);
     }
 
-    /** Stops if another run holds the lock too. Each side of a network partition has a lock of its own until it heals. */
+    /** Returns the steps up to and including the given one; all of them if the plan does not have it. */
+    private List<Step> stepsUpTo(@Nullable StepId last) {
+        List<Step> steps = setup.plan().steps();
+        for (int i = 0; i < steps.size(); i++) {
+            if (steps.get(i).id().equals(last)) {
+                return steps.subList(0, i + 1);
+            }
+        }
+        return steps;
+    }
+
+    /**
+     * Servers may have come or gone since the last run, so the preflight check is repeated. So is the verification: its
+     * findings are journaled only with {@link Entry.Finished}, which an interrupted run did not write.
+     */
+    private static boolean isRepeatedInEveryRun(Action action) {
+        return action.is(COUNTS_SERVERS) || action.evidence() == Action.Evidence.INVARIANTS;
+    }
+
+    /** Stops if another run holds the lock too. Each side of a network partition has its own lock until it heals. */
     private void checkLock() throws ApplyFailure {
-        Optional<String> other;
+        Optional<String> otherRun;
         try {
-            other = setup.cluster().otherRun();
+            otherRun = setup.cluster().otherRun();
         } catch (QueryFault e) {
             throw ApplyFailure.stopped(
                     "%s Fix the cause, then run apply again: it resumes where it stopped.", e.getMessage());
         }
-        activeAt = setup.pace().nanos();
-        if (other.isPresent()) {
+        poller.recordActivity();
+        if (otherRun.isPresent()) {
             throw ApplyFailure.refused("""
                     Another apply is working on this cluster now: %s. This run makes no further changes. When the other
-                    one has finished, run apply again.""", Messages.sentence(other.get()));
+                    one has finished, run apply again.""", Messages.sentence(otherRun.get()));
         }
     }
 
-    /** Every run counts the servers anew. What a run that was cut off found broken in the end is in no journal. */
-    private static boolean looksAgain(Action action) {
-        return action.is(COUNTS_SERVERS) || action.evidence() == Action.Evidence.INVARIANTS;
+    /** Polls until all chains of the group are done. The first round reuses the latest snapshot. */
+    private void runGroup(ParallelGroup group) throws ApplyFailure, RecorderFault {
+        var waiting = new ArrayDeque<>(
+                group.chainsInStartOrder(streamSizes(poller.latest()), fullyReplicatedStreams(poller.latest())));
+        var running = new ArrayList<StepChain>();
+        var overhead = new OverheadMeter<StepChain>();
+        var sinceGroupStart = new ElapsedTimer(session.clock());
+        var sinceWaitReport = new ElapsedTimer(session.clock());
+        Duration pollInterval = INITIAL_POLL_INTERVAL;
+        Duration idleTime = Duration.ZERO;
+        for (int round = 0; ; round++) {
+            var sinceRoundStart = new ElapsedTimer(session.clock());
+            ClusterSnapshot snapshot = round == 0 ? poller.latest() : poller.observe();
+            splitBrainGuard.check(snapshot, session.progress);
+            repeat(snapshot, running);
+            List<StepChain> advanced = advanceChains(waiting, running, snapshot);
+
+            overhead.charge(advanced, sinceRoundStart.elapsed().plus(idleTime).toNanos());
+            advanced.stream()
+                    .filter(StepChain::isDone)
+                    .forEach(chain ->
+                            overhead.recordEnd(chain, sinceGroupStart.elapsed().toNanos()));
+            if (running.isEmpty()) {
+                pollingOverhead = pollingOverhead.plusNanos(overhead.overheadNanos());
+                return;
+            }
+            if (sinceWaitReport.exceeds(WAIT_REPORT_INTERVAL)) {
+                sinceWaitReport.restart();
+                session.listener().waits(running.get(0).currentStep().describeWait(snapshot));
+            }
+            pollInterval = advanced.isEmpty() ? increase(pollInterval) : INITIAL_POLL_INTERVAL;
+            idleTime = sleepUntilReply(pollInterval, running);
+        }
+    }
+
+    /** Advances every chain once, and returns those that made progress. If none runs afterwards, none is waiting. */
+    private List<StepChain> advanceChains(Deque<List<Step>> waiting, List<StepChain> running, ClusterSnapshot snapshot)
+            throws ApplyFailure, RecorderFault {
+        List<StepChain> alreadyRunning = List.copyOf(running);
+        var advanced = new ArrayList<>(startChains(waiting, running, snapshot));
+        for (StepChain chain : alreadyRunning) {
+            if (chain.advance(snapshot, poller.previous())) {
+                advanced.add(chain);
+            }
+        }
+        running.removeIf(StepChain::isDone);
+        advanced.addAll(startChains(waiting, running, snapshot));
+        return advanced;
+    }
+
+    /** Starts waiting chains within the limits of the setup, and returns them. One chain may always run. */
+    private List<StepChain> startChains(Deque<List<Step>> waiting, List<StepChain> running, ClusterSnapshot snapshot)
+            throws ApplyFailure, RecorderFault {
+        var started = new ArrayList<StepChain>();
+        Map<StreamId, Long> sizes = waiting.isEmpty() ? Map.of() : streamSizes(snapshot);
+        long movingBytes = running.stream().mapToLong(StepChain::streamBytes).sum();
+        while (!waiting.isEmpty()) {
+            long size = ParallelGroup.largestStreamBytes(waiting.getFirst(), sizes);
+            boolean exceedsLimits = running.size() >= setup.moves() || movingBytes + size > setup.bytes();
+            if (exceedsLimits && !running.isEmpty()) {
+                break;
+            }
+            var chain = new StepChain(session, waiting.removeFirst(), size);
+            chain.advance(snapshot, poller.previous());
+            started.add(chain);
+            if (!chain.isDone()) {
+                running.add(chain);
+                movingBytes += size;
+            }
+        }
+        return started;
+    }
+
+    /** Returns the bytes with which each stream counts against {@link Setup#bytes}. */
+    private static Map<StreamId, Long> streamSizes(ClusterSnapshot snapshot) {
+        var sizes = new HashMap<StreamId, Long>();
+        for (StreamState stream : snapshot.streams()) {
+            sizes.put(StreamId.of(stream), stream.now().leader() == null ? 0 : stream.bytes());
+        }
+        return sizes;
+    }
+
+    private static Set<StreamId> fullyReplicatedStreams(ClusterSnapshot snapshot) {
+        return snapshot.streams().stream()
+                .map(stream ->
+                        new StreamWhole(StreamId.of(stream), stream.config().replicas(), 0))
+                .filter(condition -> condition.holds(snapshot))
+                .map(StreamWhole::stream)
+                .collect(Collectors.toSet());
+    }
+
+    /** Sleeping about as long as a snapshot takes halves the load on the cluster, and still notices results soon. */
+    private Duration increase(Duration pollInterval) {
+        long snapshotNanos = poller.lastObservationTime().toNanos();
+        long limitNanos =
+                Math.min(MAX_IDLE_POLL_INTERVAL.toNanos(), Math.max(MIN_IDLE_POLL_INTERVAL.toNanos(), snapshotNanos));
+        return Duration.ofNanos(Math.min(pollInterval.toNanos() * 3 / 2, limitNanos));
+    }
+
+    /** Sleeps until a call returns or the interval ends. Returns the time slept, or zero if a call returned. */
+    private Duration sleepUntilReply(Duration interval, List<StepChain> running) throws ApplyFailure {
+        var slept = new ElapsedTimer(session.clock());
+        while (slept.elapsed().compareTo(interval) < 0) {
+            if (running.stream().anyMatch(chain -> chain.currentStep().hasReplyToCollect())) {
+                return Duration.ZERO;
+            }
+            boolean expectsReply =
+                    running.stream().anyMatch(chain -> chain.currentStep().hasCallInFlight());
+            poller.sleep(expectsReply ? REPLY_CHECK_INTERVAL : interval);
+        }
+        return slept.elapsed();
     }
 
     /**
@@ -165,11 +326,14 @@ public final class Engine {
      * stream that then gets a replica on it takes no more changes once the server is gone.
      */
     private void removeAgain() throws ApplyFailure, RecorderFault {
-        ClusterSnapshot now = seen == null ? look() : seen;
-        guard.check(now, run.progress);
+        ClusterSnapshot now = poller.latest();
+        splitBrainGuard.check(now, session.progress);
         for (Step step : setup.plan().steps()) {
             Peer removed = step.action().leavesMetaGroup();
-            if (removed == null || !run.progress.done(step.id()) || comesBack(removed, step) || !removed.listed(now)) {
+            if (removed == null
+                    || !session.progress.done(step.id())
+                    || comesBack(removed, step)
+                    || !removed.listed(now)) {
                 continue;
             }
             String again = Messages.of(removed.name() == null ? removed.id() : removed.name())
@@ -180,9 +344,9 @@ public final class Engine {
                         %s Too few members answer to remove it. Make a new plan, as after the loss: it continues from the
                         present state.""", again);
             }
-            run.write(new Entry.Note(setup.pace().now(), step.id(), again));
-            run.listener().say("  " + again + " It is removed again.");
-            carryOut(new ParallelGroup(List.of(List.of(step))));
+            session.write(new Entry.Note(setup.pace().now(), step.id(), again));
+            session.listener().say("  " + again + " It is removed again.");
+            runGroup(new ParallelGroup(List.of(List.of(step))));
         }
     }
 
@@ -195,180 +359,14 @@ public final class Engine {
                 .anyMatch(s -> s.peerId().equals(removed.id()));
     }
 
-    private void carryOut(ParallelGroup block) throws ApplyFailure, RecorderFault {
-        var waiting =
-                new ArrayDeque<>(seen == null ? block.chains() : block.chainsInStartOrder(sizes(seen), whole(seen)));
-        var going = new ArrayList<Chain>();
-        Duration pause = SHORTEST;
-        long polled = 0;
-        long told = setup.pace().nanos();
-        boolean first = true;
-        long blockBegun = setup.pace().nanos();
-        var cost = new OverheadMeter<Chain>();
-        while (true) {
-            long iteration = setup.pace().nanos();
-            ClusterSnapshot now = first && seen != null ? seen : look();
-            guard.check(now, run.progress);
-            repeat(now, going);
-            var moving = new ArrayList<>(start(waiting, going, now));
-            for (Chain chain : List.copyOf(going)) {
-                if (!moving.contains(chain) && (chain.advance(now, earlier) || first)) {
-                    moving.add(chain);
-                }
-            }
-            going.removeIf(Chain::done);
-            moving.addAll(start(waiting, going, now));
-            boolean moved = !moving.isEmpty();
-            cost.charge(moving, setup.pace().nanos() - iteration + polled);
-            for (Chain chain : moving) {
-                if (chain.done()) {
-                    cost.recordEnd(chain, setup.pace().nanos() - blockBegun);
-                }
-            }
-            first = false;
-            if (waiting.isEmpty() && going.isEmpty()) {
-                added += cost.overheadNanos();
-                return;
-            }
-            if (setup.pace().nanos() - told > TELL.toNanos() && !going.isEmpty()) {
-                told = setup.pace().nanos();
-                StepExecution slow = going.get(0).current;
-                run.listener().waits(slow.waiting(now) + " (" + slow.outlook() + ")");
-            }
-            pause = moved ? SHORTEST : longer(pause);
-            polled = rest(pause, going);
-        }
-    }
-
-    /** Waits between observations no longer than one takes: at most half of the time goes into observing, and every result is noticed soon. */
-    private Duration longer(Duration pause) {
-        Duration more = pause.multipliedBy(3).dividedBy(2);
-        Duration most = Duration.ofNanos(Math.min(LONGEST.toNanos(), Math.max(LEAST.toNanos(), lookTook)));
-        return more.compareTo(most) > 0 ? most : more;
-    }
-
-    /** Waits until a call returns or the time is up; returns the nanoseconds in which nothing happened. */
-    private long rest(Duration pause, List<Chain> going) throws ApplyFailure {
-        long begun = setup.pace().nanos();
-        while (setup.pace().nanos() - begun < pause.toNanos()) {
-            if (going.stream().anyMatch(c -> c.current.calls.returned())) {
-                return 0;
-            }
-            pause(going.stream().anyMatch(c -> c.current.calls.underWay()) ? SLICE : pause);
-        }
-        return setup.pace().nanos() - begun;
-    }
-
-    /** Starts chains while there is room, but at least one, however large its stream is; returns those that it started. */
-    private List<Chain> start(ArrayDeque<List<Step>> waiting, List<Chain> going, ClusterSnapshot now)
-            throws ApplyFailure, RecorderFault {
-        var started = new ArrayList<Chain>();
-        Map<StreamId, Long> sizes = waiting.isEmpty() ? Map.of() : sizes(now);
-        long bytes = going.stream().mapToLong(c -> c.bytes).sum();
-        while (!waiting.isEmpty()) {
-            long size = ParallelGroup.largestStreamBytes(waiting.getFirst(), sizes);
-            if (!going.isEmpty() && (going.size() >= setup.moves() || bytes + size > setup.bytes())) {
-                return started;
-            }
-            var chain = new Chain(waiting.removeFirst(), size);
-            going.add(chain);
-            bytes += size;
-            chain.advance(now, earlier);
-            if (chain.done()) {
-                going.remove(chain);
-                bytes -= size;
-            }
-            started.add(chain);
-        }
-        return started;
-    }
-
-    private static Map<StreamId, Long> sizes(ClusterSnapshot now) {
-        var sizes = new HashMap<StreamId, Long>();
-        for (StreamState s : now.streams()) {
-            sizes.put(StreamId.of(s), s.now().leader() == null ? 0 : s.bytes());
-        }
-        return sizes;
-    }
-
-    private static Set<StreamId> whole(ClusterSnapshot now) {
-        return now.streams().stream()
-                .map(s -> new StreamWhole(StreamId.of(s), s.config().replicas(), 0))
-                .filter(w -> w.holds(now))
-                .map(StreamWhole::stream)
-                .collect(Collectors.toSet());
-    }
-
-    private ClusterSnapshot look() throws ApplyFailure {
-        while (true) {
-            try {
-                long begun = setup.pace().nanos();
-                if (seen != null) {
-                    stillAlone(Duration.ofNanos(begun - activeAt));
-                }
-                activeAt = begun;
-                run.lastObservationStartNanos = begun;
-                ClusterSnapshot now = setup.cluster().look();
-                earlier = seen;
-                seen = now;
-                seenAt = setup.pace().nanos();
-                lookTook = seenAt - begun;
-                activeAt = seenAt;
-                return now;
-            } catch (QueryFault e) {
-                activeAt = setup.pace().nanos();
-                boolean never = seen == null;
-                boolean late = never || setup.pace().nanos() - seenAt > OUT_OF_SIGHT.toNanos();
-                if (late || e.reason() == QueryFault.Reason.LOGIN || e.reason() == QueryFault.Reason.TLS) {
-                    throw new ApplyFailure(
-                            never ? ApplyFailure.Kind.UNREACHABLE : ApplyFailure.Kind.STOPPED,
-                            e.getMessage()
-                                    + (never
-                                            ? ""
-                                            : " Fix the cause, then run apply again: it continues where it stopped."));
-                }
-                run.listener().say("  " + e.getMessage() + " Trying again.");
-                pause(LONGEST);
-            }
-        }
-    }
-
-    /** Stops a run that was suspended while another one took over, or for so long that everything may have changed. */
-    private void stillAlone(Duration inactive) throws ApplyFailure, QueryFault {
-        if (inactive.compareTo(SUSPENDED) < 0) {
-            return;
-        }
-        String suspended = "This run of apply was suspended for " + inactive.toSeconds() + " s";
-        Optional<String> other = setup.cluster().otherRun();
-        if (other.isPresent()) {
-            throw ApplyFailure.refused("""
-                    %s, and another one is working on this cluster now: %s. This one does nothing
-                    more.""", suspended, Messages.sentence(other.get()));
-        }
-        if (inactive.compareTo(OUTDATED) > 0) {
-            throw ApplyFailure.stopped("""
-                    %s, and the cluster may have changed. Run apply again: it checks everything anew and continues where it
-                    stopped.""", suspended);
-        }
-    }
-
-    private void pause(Duration duration) throws ApplyFailure {
-        try {
-            setup.pace().pause(duration);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw ApplyFailure.stopped("Interrupted. Run apply again: it continues where it stopped.");
-        }
-    }
-
     /**
      * Repeats what does not last: a rescue, if the survivors still have no majority by themselves, and the last move of each
      * leader, if a step or the end of the plan needs it.
      */
-    private void repeat(ClusterSnapshot now, List<Chain> going) throws RecorderFault {
+    private void repeat(ClusterSnapshot now, List<StepChain> going) throws RecorderFault {
         var last = new LinkedHashMap<Object, Step>(); // the meta leader has no stream
         setup.plan().steps().stream()
-                .filter(s -> (s.action().is(LAPSES) || s.action().is(MOVES_LEADER)) && run.progress.done(s.id()))
+                .filter(s -> (s.action().is(LAPSES) || s.action().is(MOVES_LEADER)) && session.progress.done(s.id()))
                 .forEach(s -> last.put(s.action().is(LAPSES) ? "rescue" : Optional.ofNullable(s.action().stream()), s));
         for (Step step : last.values()) {
             boolean rescue = step.action().is(LAPSES);
@@ -376,7 +374,7 @@ public final class Engine {
                     ? new NoMetaLeader().holds(now)
                             && (now.meta().size() == 0
                                     || now.members().size() < now.meta().majority())
-                    : going.stream().anyMatch(c -> c.current.waitsFor(step.after(), now));
+                    : going.stream().anyMatch(c -> c.currentStep().isBlockedBy(step.after(), now));
             Repair repair = rescue ? Repair.RESCUE_AGAIN : Repair.LEAD_AGAIN;
             if (undone
                     && step.before().stream().allMatch(c -> c.holds(now))
@@ -389,44 +387,8 @@ public final class Engine {
 
     private void repeat(Step step, ClusterSnapshot now, String why) throws RecorderFault {
         repeatedAt = setup.pace().nanos();
-        run.listener().say("  " + why);
-        run.write(new Entry.Note(setup.pace().now(), step.id(), why));
-        again = step.action().accept(run.actionCalls(now, () -> {})).map(call -> run.submit(call, repeatedAt));
-    }
-
-    /** The steps of one stream, one after another. */
-    private final class Chain {
-        private final List<Step> steps;
-        private final long bytes;
-        private int at;
-        private StepExecution current;
-
-        Chain(List<Step> steps, long bytes) throws RecorderFault {
-            this.steps = steps;
-            this.bytes = bytes;
-            this.current = StepExecution.begin(run, steps.get(0));
-        }
-
-        boolean done() {
-            return at == steps.size();
-        }
-
-        /** Returns whether the step was done or made its first call; a repeated call waits for the cluster. */
-        boolean advance(ClusterSnapshot now, @Nullable ClusterSnapshot before) throws ApplyFailure, RecorderFault {
-            boolean moved = false;
-            while (!done()) {
-                boolean called = current.calls.made();
-                boolean ready = current.advance(now, before);
-                moved |= ready || called != current.calls.made();
-                if (!ready) {
-                    return moved;
-                }
-                at++;
-                if (!done()) {
-                    current = StepExecution.begin(run, steps.get(at));
-                }
-            }
-            return moved;
-        }
+        session.listener().say("  " + why);
+        session.write(new Entry.Note(setup.pace().now(), step.id(), why));
+        again = step.action().accept(session.actionCalls(now, () -> {})).map(call -> session.submit(call, repeatedAt));
     }
 }

@@ -30,24 +30,19 @@ final class Repairs {
 
     private final ApplySession run;
     private final Step step;
-    private final StepCalls calls;
+    private final CallTracker calls;
     private final ConditionTimer lasting;
     private final long begun;
     private final Set<Repair> made = EnumSet.noneOf(Repair.class);
-    private long movedAt;
+    private final StepWatchdog watchdog;
 
-    Repairs(ApplySession run, Step step, StepCalls calls, ConditionTimer lasting) {
+    Repairs(ApplySession run, Step step, CallTracker calls, StepWatchdog watchdog) {
         this.run = run;
         this.step = step;
         this.calls = calls;
-        this.lasting = lasting;
+        this.lasting = new ConditionTimer(run.clock());
+        this.watchdog = watchdog;
         begun = run.clock().nanos();
-        movedAt = begun;
-    }
-
-    /** When the last election was asked for that brings the end nearer, or else when the step began. */
-    long movedAt() {
-        return movedAt;
     }
 
     /**
@@ -65,25 +60,27 @@ final class Repairs {
         }
         boolean early = run.clock().nanos() - begun < ELECTIONS;
         Optional<Call> election =
-                calls.due() && early ? requests.leaderCalls().reelectUnrecordedLeaders(stream) : Optional.empty();
+                calls.isDue() && early ? requests.leaderCalls().reelectUnrecordedLeaders(stream) : Optional.empty();
         repair(Repair.ELECT_ANEW, election);
-        repair(Repair.REFILL, calls.due() && election.isEmpty() ? refill(requests, stream, seen) : Optional.empty());
-        repair(Repair.TELL_MEMBERS, calls.due() ? requests.tellMembers(stream) : Optional.empty());
+        repair(Repair.REFILL, calls.isDue() && election.isEmpty() ? refill(requests, stream, seen) : Optional.empty());
+        repair(Repair.TELL_MEMBERS, calls.isDue() ? requests.tellMembers(stream) : Optional.empty());
         repair(
                 Repair.LEAD_ELSEWHERE,
-                calls.due() ? requests.leaderCalls().transferToNewPeers(stream) : Optional.empty());
-        repair(Repair.LEAD_CONSUMER, calls.due() ? requests.leadConsumers(stream) : Optional.empty());
+                calls.isDue() ? requests.leaderCalls().transferToNewPeers(stream) : Optional.empty());
+        repair(Repair.LEAD_CONSUMER, calls.isDue() ? requests.leadConsumers(stream) : Optional.empty());
     }
 
     /** Repairs a state that has lasted for too long; empty if the cluster is not in it. */
     private void repair(Repair repair, Optional<Call> call) throws RecorderFault {
-        if (lasting.hasLasted(repair, call.isPresent(), repair.after().toNanos())) {
+        if (lasting.hasLasted(repair, call.isPresent(), repair.after())) {
             lasting.reset(repair);
-            movedAt = repair == Repair.ELECT_ANEW ? run.clock().nanos() : movedAt;
+            if (repair == Repair.ELECT_ANEW) {
+                watchdog.restartTimeout();
+            }
             if (made.add(repair)) {
                 run.note(step, repair.note());
             }
-            calls.make(call.orElseThrow());
+            calls.start(call.orElseThrow());
         }
     }
 
@@ -96,8 +93,8 @@ final class Repairs {
         ServerName started = arbiter ? arbiter() : action.starts() == null ? action.restarts() : action.starts();
         boolean stuck = started != null
                 && !made.contains(Repair.START_AGAIN)
-                && !calls.underWay()
-                && (arbiter ? !led : calls.made() && led && !new MetaCurrent(List.of(started)).holds(seen))
+                && !calls.isInFlight()
+                && (arbiter ? !led : calls.hasCalled() && led && !new MetaCurrent(List.of(started)).holds(seen))
                 && seen.server(started).isPresent();
         Role role = arbiter ? Role.ARBITER : Objects.requireNonNullElse(action.role(), Role.SERVER);
         return stuck ? new RestartServer(Objects.requireNonNull(started), role).accept(requests) : Optional.empty();
@@ -114,7 +111,7 @@ final class Repairs {
                         .filter(s -> s.members().stream()
                                 .filter(m -> !m.keepsUp())
                                 .flatMap(m -> s.copy(m.name()).stream())
-                                .anyMatch(c -> lasting.hasLasted(c, true, StepExecution.STILL)))
+                                .anyMatch(c -> lasting.hasLasted(c, true, StepWatchdog.REPLICATION_STALL_TIMEOUT)))
                         .findFirst()
                         .flatMap(s -> Optional.ofNullable(s.now().leader())
                                 .map(l -> requests.leaderCalls().transferLeaderOff(s, l)));
@@ -135,7 +132,7 @@ final class Repairs {
             return Optional.empty();
         }
         if (stream.config().replicas() < wanted) {
-            calls.make(new ScaleStream(id, wanted).accept(requests).orElseThrow());
+            calls.start(new ScaleStream(id, wanted).accept(requests).orElseThrow());
             return Optional.empty();
         }
         return new ScaleStream(id, stream.members().size()).accept(requests);

@@ -123,7 +123,7 @@ class ApprovalTest {
 
     private Consent consent() throws ApplyFailure {
         return new Approval(console, options(), plan, ID, progress, "me")
-                .consent(new ManualDriver(plan, text -> text, question -> false));
+                .consent(new ManualDriver(plan, unused -> "", question -> false));
     }
 
     private Optional<String> emptyStoreRefusal() {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each kind of step makes a call, unless it only waits or is known to be done by other evidence. */
-class StepCallsTest {
+class ActionCallsTest {
     private static final String NAME = "us_1";
 
     private static List<Action> actions() {

@@ -1,0 +1,8 @@
+package io.stretchc.recovery.run;
+
+/**
+ * The state of the calls of a step in this run, as its timeout and its messages need it.
+ *
+ * @param lastReply the text of the latest reply; empty before the first
+ */
+record CallStatus(boolean hasCalled, boolean isInFlight, String lastReply) {}

@@ -1,0 +1,191 @@
+package io.stretchc.recovery.run;
+
+import static io.stretchc.recovery.steps.Trait.CREATES;
+import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.platform.system.Threads;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.Step;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the calls of one step, one at a time and on another thread. It journals each call before making it, collects
+ * the reply, and decides when the next attempt is due.
+ */
+final class CallTracker {
+    private static final Logger LOG = LoggerFactory.getLogger(CallTracker.class);
+
+    /** The number of permanent failures, with no success between them, that stops the run. */
+    private static final int MAX_PERMANENT_FAILURES = 3;
+
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(125);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
+
+    /**
+     * How long the meta leader may take to list a stream that this run or an earlier one has created. An earlier retry
+     * would delete the stream and create it again.
+     */
+    private static final Duration STREAM_LISTING_DELAY = Duration.ofSeconds(10);
+
+    private final ApplySession session;
+    private final Step step;
+    private @Nullable Call lastCall;
+    private @Nullable CompletableFuture<Call.Reply> pendingReply;
+    private boolean succeeded;
+    private long nextAttemptNanos;
+    private int permanentFailures;
+    private Duration backoff = INITIAL_BACKOFF;
+    private String lastReply = "";
+
+    CallTracker(ApplySession session, Step step) {
+        this.session = session;
+        this.step = step;
+        boolean mayHaveCreatedStream = createsStream() && session.progress.called(step.id());
+        scheduleNextAttempt(mayHaveCreatedStream ? STREAM_LISTING_DELAY : Duration.ZERO);
+    }
+
+    /** Returns whether a call was made in this run. */
+    boolean hasCalled() {
+        return lastCall != null;
+    }
+
+    /** Returns whether a call was made whose reply has not been collected yet. */
+    boolean isInFlight() {
+        return pendingReply != null;
+    }
+
+    /** Returns whether a reply is ready to be collected. */
+    boolean hasReturned() {
+        return pendingReply != null && pendingReply.isDone();
+    }
+
+    /** Returns whether the latest call succeeded, according to its reply. */
+    boolean hasSucceeded() {
+        return succeeded;
+    }
+
+    /**
+     * Returns whether a call may be made now. A repetition needs a snapshot that was begun after the previous call had
+     * time to take effect. With slow snapshots, each step-down would otherwise depose the leader that the previous one
+     * produced (2.9.10).
+     */
+    boolean isDue() {
+        long nowNanos = hasCalled()
+                ? session.lastObservationStartNanos
+                : session.clock().nanos();
+        return !isInFlight() && nextAttemptNanos <= nowNanos;
+    }
+
+    /** Returns the text of the latest reply, or the reason why no call could be made; empty before either. */
+    String lastReply() {
+        return lastReply;
+    }
+
+    CallStatus status() {
+        return new CallStatus(hasCalled(), isInFlight(), lastReply);
+    }
+
+    /** Records why no call could be made, for the timeout message. */
+    void recordObstacle(QueryFault fault) {
+        lastReply = fault.getMessage();
+    }
+
+    /** Journals a call, unless it repeats the previous one, and makes it. */
+    void start(Call call) throws RecorderFault {
+        long decidedNanos = session.clock().nanos();
+        if (lastCall == null || !call.detail().equals(lastCall.detail())) {
+            session.write(callEntry(call.detail()));
+        }
+        succeeded = false;
+        lastCall = call;
+        pendingReply = session.submit(call, decidedNanos);
+    }
+
+    /**
+     * Journals the reply of a call that has returned, and schedules the next attempt. Does nothing otherwise.
+     *
+     * @throws ApplyFailure if the call found the plan stale, or has failed permanently
+     */
+    void collectReply() throws ApplyFailure, RecorderFault {
+        if (lastCall == null || pendingReply == null || !pendingReply.isDone()) {
+            return;
+        }
+        Call.Reply reply = join(pendingReply);
+        LOG.debug("Step {}: call returned, success={}, retryable={}", step.id(), reply.good(), reply.passing());
+        if (!reply.text().equals(lastReply)) {
+            lastReply = reply.text();
+            session.write(replyEntry(reply.text()));
+        }
+        pendingReply = null;
+        succeeded = reply.good();
+        if (reply.refusal()) {
+            throw ApplyFailure.refused("%s", reply.text());
+        }
+        if (reply.good()) {
+            handleSuccess(lastCall, reply);
+        } else if (reply.passing()) {
+            scheduleNextAttempt(min(lastCall.again(), backoff));
+            backoff = min(backoff.multipliedBy(2), MAX_BACKOFF);
+        } else {
+            handlePermanentFailure(reply);
+        }
+    }
+
+    /** The operator sees the replies of the driver, which may be manual steps. Those of servers are only journaled. */
+    private void handleSuccess(Call call, Call.Reply reply) {
+        permanentFailures = 0;
+        scheduleNextAttempt(createsStream() ? STREAM_LISTING_DELAY : call.again());
+        if (usesDriver()) {
+            reply.text().lines().forEach(line -> session.listener().say("  " + line));
+        }
+    }
+
+    private void handlePermanentFailure(Call.Reply reply) throws ApplyFailure {
+        permanentFailures++;
+        scheduleNextAttempt(Duration.ZERO);
+        if (usesDriver() || permanentFailures >= MAX_PERMANENT_FAILURES) {
+            throw ApplyFailure.stopped("""
+                    Step `%s` cannot be done: %s Fix the cause, then run apply again: it continues with this
+                    step.""", step.id(), reply.text());
+        }
+    }
+
+    private Entry callEntry(String detail) {
+        return new Entry.Call(session.clock().now(), step.id(), detail);
+    }
+
+    private Entry replyEntry(String text) {
+        return new Entry.Reply(session.clock().now(), step.id(), text);
+    }
+
+    private boolean createsStream() {
+        return step.action().is(CREATES);
+    }
+
+    private boolean usesDriver() {
+        return step.action().is(NEEDS_DRIVER);
+    }
+
+    private void scheduleNextAttempt(Duration delay) {
+        nextAttemptNanos = session.clock().nanos() + delay.toNanos();
+    }
+
+    private static Duration min(Duration first, Duration second) {
+        return first.compareTo(second) <= 0 ? first : second;
+    }
+
+    /** A connection failure is transient: the next call reconnects. */
+    private static Call.Reply join(CompletableFuture<Call.Reply> future) {
+        try {
+            return Threads.result(future, QueryFault.class, () -> QueryFault.lost("interrupted"));
+        } catch (QueryFault e) {
+            return Call.Reply.passing(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.language.diag.Messages;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the snapshots of a run. It rides out short connection failures, and notices when the process was suspended. */
+final class ClusterPoller {
+    /** A gap in activity of this length means that the process was suspended, by Ctrl-Z or with its machine. */
+    static final Duration SUSPENSION_THRESHOLD = Duration.ofSeconds(5);
+
+    /** After a longer suspension, the checks that were made before the run are outdated. */
+    private static final Duration MAX_SUSPENSION = Duration.ofMinutes(1);
+
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(300);
+
+    private final ApplySession session;
+    private final ElapsedTimer sinceSnapshot;
+    private final ElapsedTimer sinceActivity;
+    private @Nullable ClusterSnapshot latest;
+    private @Nullable ClusterSnapshot previous;
+    private Duration lastObservationTime = Duration.ZERO;
+
+    ClusterPoller(ApplySession session) {
+        this.session = session;
+        this.sinceSnapshot = new ElapsedTimer(session.clock());
+        this.sinceActivity = new ElapsedTimer(session.clock());
+    }
+
+    /** Returns the latest snapshot, and takes one if there is none yet. */
+    ClusterSnapshot latest() throws ApplyFailure {
+        return latest == null ? observe() : latest;
+    }
+
+    /** Returns the snapshot before the latest one, if there is one. */
+    @Nullable
+    ClusterSnapshot previous() {
+        return previous;
+    }
+
+    /** Returns how long the latest snapshot took. */
+    Duration lastObservationTime() {
+        return lastObservationTime;
+    }
+
+    /** Records that the engine was busy until now, so that a slow request is not mistaken for a suspension. */
+    void recordActivity() {
+        sinceActivity.restart();
+    }
+
+    /** Takes a new snapshot. */
+    ClusterSnapshot observe() throws ApplyFailure {
+        while (true) {
+            try {
+                return observeOnce();
+            } catch (QueryFault e) {
+                recordActivity();
+                stopUnlessTransient(e);
+                session.listener().say("  " + e.getMessage() + " Trying again.");
+                sleep(RECONNECT_INTERVAL);
+            }
+        }
+    }
+
+    private ClusterSnapshot observeOnce() throws ApplyFailure, QueryFault {
+        long startNanos = session.clock().nanos();
+        if (latest != null) {
+            checkSuspension();
+        }
+        session.lastObservationStartNanos = startNanos;
+        ClusterSnapshot snapshot = session.setup.cluster().look();
+        previous = latest;
+        latest = snapshot;
+        lastObservationTime = Duration.ofNanos(session.clock().nanos() - startNanos);
+        sinceSnapshot.restart();
+        recordActivity();
+        return snapshot;
+    }
+
+    private void stopUnlessTransient(QueryFault fault) throws ApplyFailure {
+        if (latest == null) {
+            throw new ApplyFailure(ApplyFailure.Kind.UNREACHABLE, fault.getMessage());
+        }
+        boolean isPermanent = fault.reason() == QueryFault.Reason.LOGIN || fault.reason() == QueryFault.Reason.TLS;
+        if (isPermanent || sinceSnapshot.exceeds(RECONNECT_TIMEOUT)) {
+            throw new ApplyFailure(
+                    ApplyFailure.Kind.STOPPED,
+                    fault.getMessage() + " Fix the cause, then run apply again: it continues where it stopped.");
+        }
+    }
+
+    /** Stops a run that was suspended while another one took over, or for so long that anything may have changed. */
+    private void checkSuspension() throws ApplyFailure, QueryFault {
+        Duration inactive = sinceActivity.elapsed();
+        if (inactive.compareTo(SUSPENSION_THRESHOLD) < 0) {
+            return;
+        }
+        String suspended = "This run of apply was suspended for " + inactive.toSeconds() + " s";
+        Optional<String> otherRun = session.setup.cluster().otherRun();
+        if (otherRun.isPresent()) {
+            throw ApplyFailure.refused("""
+                    %s, and another one is working on this cluster now: %s. This one does nothing
+                    more.""", suspended, Messages.sentence(otherRun.get()));
+        }
+        if (inactive.compareTo(MAX_SUSPENSION) > 0) {
+            throw ApplyFailure.stopped("""
+                    %s, and the cluster may have changed. Run apply again: it checks everything anew and continues where it
+                    stopped.""", suspended);
+        }
+    }
+
+    void sleep(Duration duration) throws ApplyFailure {
+        try {
+            session.clock().pause(duration);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ApplyFailure.stopped("Interrupted. Run apply again: it continues where it stopped.");
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.Step;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Executes one chain of a {@link ParallelGroup}: its steps run one after the other. */
+final class StepChain {
+    private final ApplySession session;
+    private final Deque<Step> remaining;
+    private final long streamBytes;
+    private StepExecution current;
+
+    /** Begins the first step; {@code streamBytes} counts against the limit for concurrent moves. */
+    StepChain(ApplySession session, List<Step> steps, long streamBytes) throws RecorderFault {
+        this.session = session;
+        this.remaining = new ArrayDeque<>(steps);
+        this.streamBytes = streamBytes;
+        this.current = StepExecution.begin(session, remaining.removeFirst());
+    }
+
+    StepExecution currentStep() {
+        return current;
+    }
+
+    long streamBytes() {
+        return streamBytes;
+    }
+
+    boolean isDone() {
+        return current.isDone() && remaining.isEmpty();
+    }
+
+    /**
+     * Advances as many steps as this snapshot allows.
+     *
+     * @return whether a step finished or made its first call; a repeated call is no progress
+     */
+    boolean advance(ClusterSnapshot snapshot, @Nullable ClusterSnapshot previous) throws ApplyFailure, RecorderFault {
+        boolean hadCalled = current.hasCalled();
+        current.advance(snapshot, previous);
+        boolean madeProgress = current.isDone() || current.hasCalled() != hadCalled;
+        while (current.isDone() && !remaining.isEmpty()) {
+            current = StepExecution.begin(session, remaining.removeFirst());
+            current.advance(snapshot, previous);
+        }
+        return madeProgress;
+    }
+}

@@ -1,0 +1,76 @@
+package io.stretchc.recovery.run;
+
+import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The preconditions and postconditions of a step in this run. Conditions on a deleted stream count as met. */
+final class StepConditions {
+    private final ApplySession session;
+    private final Step step;
+    private final List<Condition> postconditions;
+    private final boolean calledByEarlierRun;
+
+    StepConditions(ApplySession session, Step step) {
+        this.session = session;
+        this.step = step;
+        this.postconditions = new ArrayList<>(
+                step.action().is(COUNTS_SERVERS) ? session.adjustPreflight(step.after()) : step.after());
+        this.calledByEarlierRun = session.progress.called(step.id());
+    }
+
+    boolean wasCalledByEarlierRun() {
+        return calledByEarlierRun;
+    }
+
+    boolean hasPostconditions() {
+        return !postconditions.isEmpty();
+    }
+
+    void addPostcondition(Condition condition) {
+        if (!postconditions.contains(condition)) {
+            postconditions.add(condition);
+        }
+    }
+
+    boolean preconditionsHold(ClusterSnapshot snapshot) {
+        return unmetPreconditions(snapshot).isEmpty();
+    }
+
+    boolean postconditionsHold(ClusterSnapshot snapshot) {
+        return unmetPostconditions(snapshot).isEmpty();
+    }
+
+    List<Condition> unmetPreconditions(ClusterSnapshot snapshot) {
+        return unmet(step.before(), snapshot);
+    }
+
+    List<Condition> unmetPostconditions(ClusterSnapshot snapshot) {
+        return unmet(postconditions, snapshot);
+    }
+
+    /** Returns what the step waits for: its unmet preconditions until it has called, then its unmet postconditions. */
+    List<Condition> awaited(ClusterSnapshot snapshot, CallStatus calls) {
+        List<Condition> preconditions =
+                calls.hasCalled() || calledByEarlierRun ? List.of() : unmetPreconditions(snapshot);
+        return preconditions.isEmpty() ? unmetPostconditions(snapshot) : preconditions;
+    }
+
+    /** Returns whether an unmet precondition or postcondition depends on the stream. */
+    boolean awaitsStream(StreamId stream, ClusterSnapshot snapshot) {
+        return Stream.concat(step.before().stream(), postconditions.stream())
+                .anyMatch(condition -> condition.concerns(stream) && !condition.holds(snapshot));
+    }
+
+    List<Condition> unmet(List<Condition> conditions, ClusterSnapshot snapshot) {
+        return session.deletedStreams.excludeFrom(conditions).stream()
+                .filter(condition -> !condition.holds(snapshot))
+                .toList();
+    }
+}

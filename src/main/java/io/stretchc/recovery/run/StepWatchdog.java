@@ -1,0 +1,190 @@
+package io.stretchc.recovery.run;
+
+import static io.stretchc.recovery.steps.Trait.WAITS;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Stops the run when a step has waited too long, or waits for something that can no longer happen. */
+final class StepWatchdog {
+    /** How long a replica may receive none of its missing messages before it counts as stalled. */
+    static final Duration REPLICATION_STALL_TIMEOUT = Duration.ofMinutes(1);
+
+    /** How long a server that the step needs, and does not itself restart, may be unreachable. */
+    private static final Duration UNREACHABLE_SERVER_TIMEOUT = Duration.ofMinutes(1);
+
+    /** How long a step waits before it checks whether somebody else has removed a required server. */
+    private static final Duration REMOVED_SERVER_CHECK_DELAY = Duration.ofSeconds(5);
+
+    /**
+     * How long a dead end must last before it stops the run. A replica can briefly be ahead of its leader while messages
+     * arrive, or have fewer messages than before while its server starts.
+     */
+    private static final Duration DEAD_END_GRACE_PERIOD = Duration.ofSeconds(15);
+
+    private enum Symptom {
+        DEAD_END,
+        UNREACHABLE_SERVER
+    }
+
+    private final ApplySession session;
+    private final Step step;
+    private final StepConditions conditions;
+    private final ReloadVerifier reloadVerifier;
+    private final WaitMessages messages;
+    private final ConditionTimer symptoms;
+    private final ElapsedTimer sinceBegin;
+    private final ReplicationProgress replication = new ReplicationProgress();
+    private long timeoutStartNanos;
+
+    StepWatchdog(ApplySession session, Step step, StepConditions conditions, ReloadVerifier reloadVerifier) {
+        this.session = session;
+        this.step = step;
+        this.conditions = conditions;
+        this.reloadVerifier = reloadVerifier;
+        this.messages = new WaitMessages(session, step, conditions);
+        this.symptoms = new ConditionTimer(session.clock());
+        this.sinceBegin = new ElapsedTimer(session.clock());
+        this.timeoutStartNanos = session.clock().nanos();
+    }
+
+    /** Returns the time since the step began in this run. */
+    Duration elapsed() {
+        return sinceBegin.elapsed();
+    }
+
+    /** Gives the step its full timeout again, after a repair that brings its end nearer. */
+    void restartTimeout() {
+        timeoutStartNanos = session.clock().nanos();
+    }
+
+    /** Checks a step that is not done after this snapshot, and throws if it should stop waiting. */
+    void check(ClusterSnapshot snapshot, CallStatus calls) throws ApplyFailure {
+        checkRemovedServers(snapshot);
+        checkDeadEnds(snapshot, calls);
+        checkUnreachableServers(snapshot);
+        replication.observe(
+                snapshot,
+                stream -> conditions.awaitsStream(stream, snapshot),
+                session.clock().nanos());
+        if (hasTimedOut() && !isCopyingStores(calls)) {
+            throw ApplyFailure.stopped("%s", messages.describeTimeout(snapshot, calls, elapsed()));
+        }
+    }
+
+    boolean hasTimedOut() {
+        return timeLeft().isZero();
+    }
+
+    /** Describes what the step waits for. */
+    String describeWait(ClusterSnapshot snapshot, CallStatus calls) {
+        return findIneffectiveReload(snapshot).orElseGet(() -> messages.describeWait(snapshot, calls, elapsed()));
+    }
+
+    /** Describes how long the wait may still take. */
+    String describeTimeLeft(CallStatus calls) {
+        if (isCopyingStores(calls)) {
+            return "copying";
+        }
+        return replication
+                .describeRemaining()
+                .orElseGet(
+                        () -> timeLeft().toSeconds() + " s left of " + timeout().toSeconds() + " s");
+    }
+
+    /** The timeout restarts whenever an awaited replica makes progress, so a stream of any size can finish. */
+    private Duration timeLeft() {
+        long startNanos = Math.max(timeoutStartNanos, replication.lastProgressNanos());
+        Duration left = timeout().minusNanos(session.clock().nanos() - startNanos);
+        return left.isNegative() ? Duration.ZERO : left;
+    }
+
+    /** The plan sizes a wait for replicas by the stream's bytes, but a stalled transfer ends that wait sooner. */
+    private Duration timeout() {
+        boolean awaitsReplicas = step.action().is(WAITS) && step.action().awaitedReplicas() > 0;
+        return awaitsReplicas && step.within().compareTo(REPLICATION_STALL_TIMEOUT) > 0
+                ? REPLICATION_STALL_TIMEOUT
+                : step.within();
+    }
+
+    /** Copying takes as long as the size of the stores requires, so it has no timeout. */
+    private boolean isCopyingStores(CallStatus calls) {
+        return !step.action().copies().isEmpty() && calls.isInFlight();
+    }
+
+    private void checkRemovedServers(ClusterSnapshot snapshot) throws ApplyFailure {
+        if (!sinceBegin.exceeds(REMOVED_SERVER_CHECK_DELAY)) {
+            return;
+        }
+        List<ServerName> removed = session.findServersRemovedByOthers(snapshot);
+        if (!removed.isEmpty()) {
+            throw ApplyFailure.stopped("""
+                    Step `%s` waits in vain. The plan relies on %s, but there is no answer from [it, and it is|them,
+                    and they are] no longer in the meta group: somebody else removed or replaced [it|them]. Make a new
+                    plan: it continues from the present state.""", step.id(), removed);
+        }
+    }
+
+    private void checkDeadEnds(ClusterSnapshot snapshot, CallStatus calls) throws ApplyFailure {
+        Optional<String> reason = findLeaderBehindReplica(snapshot)
+                .or(() -> calls.hasCalled() ? Optional.empty() : findLostReplica(snapshot))
+                .or(() -> findIneffectiveReload(snapshot)
+                        .map(text -> text + " Then run apply again: it continues with this step."));
+        if (symptoms.hasLasted(Symptom.DEAD_END, reason.isPresent(), DEAD_END_GRACE_PERIOD)) {
+            throw ApplyFailure.stopped("Step `%s` cannot be completed. %s", step.id(), reason.orElseThrow());
+        }
+    }
+
+    /** A replica that has messages which its leader lacks never becomes current. */
+    private Optional<String> findLeaderBehindReplica(ClusterSnapshot snapshot) {
+        StreamId stream = step.action().stream();
+        if (stream == null || !step.action().is(WAITS)) {
+            return Optional.empty();
+        }
+        return stream.in(snapshot)
+                .flatMap(StreamState::ahead)
+                .map(replica -> "The leader of " + stream + " lacks messages that " + Messages.of(replica.server())
+                        + " has, and never takes them from it. First make that copy lead again: `stretchc plan"
+                        + " refill`. Then run apply again: it continues with this step.");
+    }
+
+    /** A replica that a precondition relies on is gone if its server has lost its disk since the plan was created. */
+    private Optional<String> findLostReplica(ClusterSnapshot snapshot) {
+        return conditions.unmetPreconditions(snapshot).stream()
+                .filter(condition -> condition.hopeless(snapshot))
+                .findFirst()
+                .map(condition -> "It needs this: " + condition.sentence()
+                        + ". That server has lost messages since the plan was made, and the stream has no leader to"
+                        + " send them again. Make a new plan. It uses the copies that are left.");
+    }
+
+    /** A server that has loaded its old file again does not get the new settings by waiting. */
+    private Optional<String> findIneffectiveReload(ClusterSnapshot snapshot) {
+        boolean isUnfinished =
+                reloadVerifier.runsOldConfiguration(snapshot) || !conditions.postconditionsHold(snapshot);
+        return isUnfinished ? reloadVerifier.describeIneffectiveReload() : Optional.empty();
+    }
+
+    /** Only the operator can bring back a server that a precondition needs and that the step does not restart. */
+    private void checkUnreachableServers(ClusterSnapshot snapshot) throws ApplyFailure {
+        List<ServerName> unreachable = step.before().stream()
+                .flatMap(condition -> condition.answering().stream())
+                .filter(server -> snapshot.server(server).isEmpty()
+                        && !server.equals(step.action().restarts()))
+                .distinct()
+                .toList();
+        if (symptoms.hasLasted(Symptom.UNREACHABLE_SERVER, !unreachable.isEmpty(), UNREACHABLE_SERVER_TIMEOUT)) {
+            throw ApplyFailure.stopped("""
+                    Step `%s` waits for %s, which ran when the step began and [does|do] not answer any more. When [it
+                    runs|they run] again, run apply again: it continues with this step. Otherwise, `stretchc status`
+                    says what to do.""", step.id(), unreachable);
+        }
+    }
+}
