@@ -15,6 +15,7 @@ import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc apply}: carries a plan out. */
+/** {@code stretchc apply}: applies a plan to a live cluster. */
 @Command(
         name = "apply",
         description = {
@@ -40,7 +41,8 @@ import picocli.CommandLine.Parameters;
             "  stretchc apply plan.yaml"
         })
 final class ApplyCommand extends AbstractCommand {
-    private static final String DUE = "plan.yaml";
+    /** Where the plan is written if the argument is a topology. */
+    private static final String DEFAULT_PLAN_FILE = "plan.yaml";
 
     @Parameters(
             index = "0",
@@ -146,7 +148,19 @@ final class ApplyCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException, RecorderFault {
-        if (!attestedSites.isEmpty() && (reason == null || reason.isBlank() || reason.equals("..."))) {
+        checkUsage();
+        if (!PlanFile.isTopology(planFile)) {
+            return apply(console, planFile, topologyFile);
+        }
+        ExitCode planning = createPlan(console, planFile);
+        boolean hasChanges = planning == ExitCode.DIFFERENT;
+        return hasChanges ? apply(console, DEFAULT_PLAN_FILE, planFile) : planning;
+    }
+
+    private void checkUsage() {
+        // Suggested commands have "..." as a placeholder for the reason.
+        boolean hasReason = reason != null && !reason.isBlank() && !reason.equals("...");
+        if (!attestedSites.isEmpty() && !hasReason) {
             throw new UsageException(
                     "`--attest-lost` needs `--reason` in words of your own: say how you know that the site is gone.");
         }
@@ -158,32 +172,23 @@ final class ApplyCommand extends AbstractCommand {
         if (planFile.equals("-") && journalFile == null) {
             throw new UsageException("A plan from standard input needs `--journal`.");
         }
-        boolean due = PlanFile.isTopology(planFile);
-        String made = due ? DUE : planFile;
-        if (due) {
-            ExitCode planned = planned(console);
-            if (planned != ExitCode.DIFFERENT) {
-                return planned;
-            }
-        }
-        PlanCodec.Reading.Good plan = PlanFile.read(made, console);
-        String pause = pauseAfter;
-        if (pause != null
-                && plan.plan().steps().stream().noneMatch(s -> s.id().text().equals(pause))) {
-            throw new UsageException("The plan has no step " + Messages.of(pause) + "; `stretchc show` lists them.");
-        }
-        return new ApplyRun(
-                        console,
-                        options(made, due ? planFile : topologyFile),
-                        plan.plan(),
-                        plan.id(),
-                        Comparisons.of(console))
-                .run();
     }
 
-    /** Makes the plan that is due, and shows it in short; ends with DIFFERENT when there is one. */
-    private ExitCode planned(Console console) {
-        var request = new PlanRequest(planFile, null, DUE, true, true, connectionOptions.connection());
+    private ExitCode apply(Console console, String file, @Nullable String topology)
+            throws QueryFault, CredentialsException, RecorderFault {
+        PlanCodec.Reading.Good reading = PlanFile.read(file, console);
+        Plan plan = reading.plan();
+        if (pauseAfter != null
+                && plan.steps().stream().noneMatch(step -> step.id().text().equals(pauseAfter))) {
+            throw new UsageException(
+                    "The plan has no step " + Messages.of(pauseAfter) + "; `stretchc show` lists them.");
+        }
+        return new ApplyRun(console, toApplyOptions(file, topology), plan, reading.id(), Comparisons.of(console)).run();
+    }
+
+    /** Creates the next plan for a topology and prints its summary. Returns {@code DIFFERENT} if there are changes. */
+    private ExitCode createPlan(Console console, String topology) {
+        var request = new PlanRequest(topology, null, DEFAULT_PLAN_FILE, true, true, connectionOptions.connection());
         return new PlanMaking(console, request)
                 .due(
                         new ConfigChangePlanner(console, null, List.of(), false),
@@ -192,13 +197,15 @@ final class ApplyCommand extends AbstractCommand {
                         backupsDirectory);
     }
 
-    private ApplyOptions options(String plan, @Nullable String from) {
+    private ApplyOptions toApplyOptions(String file, @Nullable String topology) {
         return new ApplyOptions(
-                plan,
-                from,
+                file,
+                topology,
                 approvedId,
                 yes,
-                attestedSites.stream().map(l -> FailureScope.named(List.of(l))).toList(),
+                attestedSites.stream()
+                        .map(site -> FailureScope.named(List.of(site)))
+                        .toList(),
                 reason,
                 copiesMade,
                 noCopies,

@@ -30,7 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc arbiter}: the configurations of a site's reserves only, whether declared or not. */
+/** {@code stretchc arbiter}: writes only the configurations of a site's standby servers, declared or derived. */
 @Command(
         name = "arbiter",
         description = {
@@ -70,42 +70,47 @@ final class ArbiterCommand extends AbstractCommand {
                         "the topology has no site " + Messages.of(site) + "; it has " + Messages.all(names) + "."
                                 + hint);
             }
-            Optional<String> refusal = loaded.checked().failed() ? Optional.empty() : refusal(topology);
+            Optional<String> refusal = loaded.checked().failed() ? Optional.empty() : findRefusal(topology);
             if (refusal.isPresent()) {
                 return console.end(ExitCode.REFUSED, refusal.get());
             }
         }
         var compiler = new ConfigCompiler(Resources.templates());
-        return new OutputWriter(console, outputOptions).write(List.of(topologyFile), t -> files(compiler, t), false);
+        return new OutputWriter(console, outputOptions)
+                .write(
+                        List.of(topologyFile),
+                        resolved -> compileFiles(compiler, resolved),
+                        OutputWriter.Scope.SOME_FILES);
     }
 
-    private List<ConfigFile> files(ConfigCompiler compiler, ResolvedTopology topology) {
-        ClusterModel whole = topology.backbone();
-        ClusterModel reserves = whole.withReserves(wanted(topology));
-        var files = new ArrayList<>(compiler.servers(reserves, s -> s.role() != Role.SERVER));
-        files.add(compiler.accounts(whole));
+    private List<ConfigFile> compileFiles(ConfigCompiler compiler, ResolvedTopology topology) {
+        ClusterModel cluster = topology.backbone();
+        ClusterModel withStandbys = cluster.withReserves(chooseStandbys(topology));
+        var files = new ArrayList<>(compiler.servers(withStandbys, s -> s.role() != Role.SERVER));
+        files.add(compiler.accounts(cluster));
         return files;
     }
 
-    private List<ServerModel> wanted(ResolvedTopology topology) {
+    /** Returns the requested number of arbiters, else the site's own standbys, else as many as a failover needs. */
+    private List<ServerModel> chooseStandbys(ResolvedTopology topology) {
         ClusterModel cluster = topology.backbone();
-        Site here = topology.source().site(new SiteName(site)).orElseThrow();
-        var factory = new ReserveFactory(cluster, here);
+        Site hostSite = topology.source().site(new SiteName(site)).orElseThrow();
+        var factory = new ReserveFactory(cluster, hostSite);
         if (count != null) {
             return factory.arbiters(count);
         }
         ServerVersion version = Objects.requireNonNull(cluster.version());
-        List<ServerModel> planned = Stream.concat(
+        List<ServerModel> existing = Stream.concat(
                         cluster.reserves().stream(), new DerivedStandbys(topology, version).all().stream())
-                .filter(r -> r.role() != Role.REPLACEMENT && here.name().equals(r.site()))
+                .filter(r -> r.role() != Role.REPLACEMENT && hostSite.name().equals(r.site()))
                 .toList();
-        if (!planned.isEmpty()) {
-            return planned;
+        if (!existing.isEmpty()) {
+            return existing;
         }
-        // a failover would use another site, but the operator asked for this one
+        // A failover would use the standbys of another site, but the operator asked for this one.
         Technique technique = Technique.bestOn(version);
         List<RecoveryReserves> losses = topology.source().sites().stream()
-                .filter(other -> !other.equals(here))
+                .filter(other -> !other.equals(hostSite))
                 .map(other -> RecoveryReserves.against(cluster, other.name(), version))
                 .filter(RecoveryReserves::stopped)
                 .toList();
@@ -121,8 +126,8 @@ final class ArbiterCommand extends AbstractCommand {
         };
     }
 
-    /** The reason why there is nothing to write; empty when there is something. */
-    private Optional<String> refusal(ResolvedTopology topology) {
+    /** Explains why there is nothing to write; empty if there is something. */
+    private Optional<String> findRefusal(ResolvedTopology topology) {
         if (topology.backbone().servers().isEmpty()) {
             return Optional.of("the topology has no servers yet, so no arbiter is needed.");
         }
@@ -131,22 +136,22 @@ final class ArbiterCommand extends AbstractCommand {
                     + " nothing to vote in. Add servers, or declare the arbiter in the topology.");
         }
         if (count != null) {
-            return newNamesIgnored(topology);
+            return refuseIfNewNamesAreIgnored(topology);
         }
-        if (topology.backbone().version() != null && !wanted(topology).isEmpty()) {
+        if (topology.backbone().version() != null && !chooseStandbys(topology).isEmpty()) {
             return Optional.empty();
         }
         ServerVersion version = topology.backbone().version();
-        boolean rescue = version != null && Technique.bestOn(version) == Technique.RESCUE;
-        return Optional.of((rescue
-                        ? "nats-server " + version + " needs no arbiter: META.RESCUE brings the quorum back without"
-                                + " further servers."
-                        : "the loss of no other site costs the meta quorum, so no arbiter is needed.")
-                + " To have arbiters or stand-ins anyway, declare them in the topology.");
+        boolean usesRescue = version != null && Technique.bestOn(version) == Technique.RESCUE;
+        String reason = usesRescue
+                ? "nats-server " + version
+                        + " needs no arbiter: META.RESCUE brings the quorum back without further servers."
+                : "the loss of no other site costs the meta quorum, so no arbiter is needed.";
+        return Optional.of(reason + " To have arbiters or stand-ins anyway, declare them in the topology.");
     }
 
-    /** Arbiters have new names; from some versions on, the votes of servers with new names do not count. */
-    private static Optional<String> newNamesIgnored(ResolvedTopology topology) {
+    /** Refuses arbiters on versions that ignore the votes of servers with new names, since arbiters have new names. */
+    private static Optional<String> refuseIfNewNamesAreIgnored(ResolvedTopology topology) {
         ServerVersion version = topology.backbone().version();
         if (version == null || Technique.NEW_SERVERS.worksOn(version) || Technique.ARBITER.worksOn(version)) {
             return Optional.empty();

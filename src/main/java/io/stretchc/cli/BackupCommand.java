@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc backup}: streams of a live cluster to disk. */
+/** {@code stretchc backup}: backs up the streams of a live cluster to a directory. */
 @Command(
         name = "backup",
         description = {
@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "  stretchc backup topologies/stretch.yaml --out backups/orders --account acc1 --stream foo"
         })
 final class BackupCommand extends AbstractCommand {
-    private static final int MOST_UNDER_WAY = 64;
+    private static final int MAX_MEGABYTES_IN_FLIGHT = 64;
 
     @Parameters(
             index = "0",
@@ -81,19 +81,20 @@ final class BackupCommand extends AbstractCommand {
         OptionChecks.requireInRange("--parallel", parallelism, 1, 16);
         OptionChecks.requireInRange("--chunk", chunkKilobytes, 1, 1024);
         OptionChecks.requireInRange("--window", windowMegabytes, 1, 32);
-        if (parallelism * windowMegabytes > MOST_UNDER_WAY) {
-            throw new UsageException("`--parallel` times `--window` must be " + MOST_UNDER_WAY
+        if (parallelism * windowMegabytes > MAX_MEGABYTES_IN_FLIGHT) {
+            throw new UsageException("`--parallel` times `--window` must be " + MAX_MEGABYTES_IN_FLIGHT
                     + " at most: that many megabytes are held in memory.");
         }
         ResolvedTopology topology = readOptionalTopology(console, topologyFile);
         Logins logins = connectionOptions.connection().logins(console, topology);
-        ClusterSnapshot seen;
+        ClusterSnapshot snapshot;
         try (var live = LiveCluster.connect(console.clock(), logins)) {
-            seen = live.observe(LiveCluster.expected(topology));
+            snapshot = live.observe(LiveCluster.expected(topology));
         }
-        try (var reached = new LiveAccounts(logins)) {
-            var run = new BackupRun(console, backupDirectory, parallelism, chunkKilobytes << 10, windowMegabytes << 20);
-            BackupView view = run.take(seen, reached, accounts, streams);
+        try (var connections = new LiveAccounts(logins)) {
+            var run = new BackupRun(
+                    console, backupDirectory, parallelism, chunkKilobytes * 1024, windowMegabytes * 1024 * 1024);
+            BackupView view = run.take(snapshot, connections, accounts, streams);
             format.print(console, view::json, screen -> view.text());
             return view.complete() ? ExitCode.OK : ExitCode.DIFFERENT;
         }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc compile}: topologies to configuration files. */
+/** {@code stretchc compile}: compiles topologies into configuration files. */
 @Command(
         name = "compile",
         description = {
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "  stretchc compile --check   # all of topologies/, in CI"
         })
 final class CompileCommand extends AbstractCommand {
-    private static final Path TOPOLOGIES = Path.of("topologies");
+    private static final Path DEFAULT_DIRECTORY = Path.of("topologies");
 
     @Parameters(
             arity = "0..*",
@@ -51,7 +51,7 @@ final class CompileCommand extends AbstractCommand {
     @Mixin
     private final OutputOptions outputOptions = new OutputOptions();
 
-    /** The files to write. */
+    /** The kind of files to write. The constants are spelled as the user types them. */
     enum Format {
         conf,
         helm
@@ -59,30 +59,41 @@ final class CompileCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        List<String> topologies = topologyFiles.isEmpty()
-                ? Directories.list(TOPOLOGIES).stream()
-                        .map(Path::toString)
-                        .filter(f -> f.endsWith(".yaml") || f.endsWith(".yml"))
-                        .toList()
-                : topologyFiles;
-        if (topologies.isEmpty()) {
+        List<String> files = topologyFiles.isEmpty() ? findDefaultTopologies() : topologyFiles;
+        if (files.isEmpty()) {
             return console.end(ExitCode.USAGE, "no topology was given, and topologies/ contains none.");
         }
         var compiler = new ConfigCompiler(Resources.templates());
-        boolean helm = format == Format.helm;
+        var writer = new OutputWriter(console, outputOptions);
+        if (format == Format.conf) {
+            return writer.write(files, topology -> compileAll(topology, compiler), OutputWriter.Scope.ALL_FILES);
+        }
         var impossible = new ArrayList<String>();
-        ExitCode code = new OutputWriter(console, outputOptions)
-                .write(topologies, t -> helm ? helm(t, compiler, impossible) : whole(t, compiler), !helm);
-        impossible.forEach(s -> console.say("stretchc: " + s));
-        return impossible.isEmpty() ? code : ExitCode.INVALID;
+        ExitCode exitCode = writer.write(
+                files, topology -> compileHelmValues(topology, compiler, impossible), OutputWriter.Scope.SOME_FILES);
+        impossible.forEach(problem -> console.say("stretchc: " + problem));
+        return impossible.isEmpty() ? exitCode : ExitCode.INVALID;
     }
 
-    private static List<ConfigFile> whole(ResolvedTopology topology, ConfigCompiler compiler) {
+    private static List<String> findDefaultTopologies() {
+        return Directories.list(DEFAULT_DIRECTORY).stream()
+                .map(Path::toString)
+                .filter(file -> file.endsWith(".yaml") || file.endsWith(".yml"))
+                .toList();
+    }
+
+    private static List<ConfigFile> compileAll(ResolvedTopology topology, ConfigCompiler compiler) {
         return Stream.concat(compiler.compile(topology).stream(), RecoveryPreviews.files(topology).stream())
                 .toList();
     }
 
-    private static List<ConfigFile> helm(ResolvedTopology topology, ConfigCompiler compiler, List<String> impossible) {
+    /**
+     * Compiles the Helm values of all clusters.
+     *
+     * @param impossible receives a message for each setting that the chart cannot express
+     */
+    private static List<ConfigFile> compileHelmValues(
+            ResolvedTopology topology, ConfigCompiler compiler, List<String> impossible) {
         var files = new ArrayList<ConfigFile>();
         for (ClusterModel cluster : topology.clusters()) {
             HelmValues.Values values = HelmValues.of(cluster, compiler);

@@ -73,7 +73,7 @@ final class DiffCommand extends AbstractCommand {
         console.print(
                 switch (format) {
                     case text -> TextDiff.render(diff, false, console.screen());
-                    case markdown -> MarkdownDiff.render(diff, false, GitFile.checkedOut(newFile));
+                    case markdown -> MarkdownDiff.render(diff, false, GitFile.toWorkingTreePath(newFile));
                     case json -> JsonDiff.render(diff);
                 });
         return usesExitCode && diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
@@ -99,7 +99,7 @@ final class DiffCommand extends AbstractCommand {
         ClusterSnapshot snapshot = SnapshotFile.read(oldFile, console);
         LiveTopology after = LiveTopology.load(newFile, console);
         SurvivalTable survival = RecoveryPreviews.survival(after.topology(), snapshot);
-        return Comparisons.of(console).of(snapshot, null, after.topology(), after.declared(), survival);
+        return Comparisons.of(console).of(snapshot, null, after.topology(), after.declaredVersion(), survival);
     }
 
     private TopologyDiff compareTopologies(Console console) {
@@ -115,7 +115,7 @@ final class DiffCommand extends AbstractCommand {
         if (snapshot != null) {
             // The running version replaces the declared one, unless changing the version is part of the diff.
             ServerVersion runningVersion = snapshot.release().orElse(null);
-            boolean changesVersion = !Objects.equals(before.declared(), after.declared());
+            boolean changesVersion = !Objects.equals(before.declaredVersion(), after.declaredVersion());
             before = LiveTopology.loadFor(runningVersion, oldFile, console);
             if (!changesVersion) {
                 after = LiveTopology.loadFor(runningVersion, newFile, console);
@@ -123,6 +123,6 @@ final class DiffCommand extends AbstractCommand {
         }
         return Comparisons.of(console)
                 .of(before.topology(), after.topology(), snapshot)
-                .with(after.findings(), before.findings());
+                .with(after.diagnostics(), before.diagnostics());
     }
 }

@@ -48,12 +48,12 @@ final class DriftCommand extends AbstractCommand {
     private ReportFormat format = ReportFormat.text;
 
     @Mixin
-    private final LookOptions source = new LookOptions();
+    private final ClusterSourceOptions source = new ClusterSourceOptions();
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
         return source.compare(
-                console, topologyFile, (topology, live) -> report(console, topology, source.look(console, live)));
+                console, topologyFile, (topology, live) -> report(console, topology, source.observe(console, live)));
     }
 
     private ExitCode report(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
@@ -69,7 +69,12 @@ final class DriftCommand extends AbstractCommand {
                 : ReplacementResolver.of(labTopology, snapshot).topology();
         List<ServerName> unreachable = ConfigChangePlanner.away(applied, desired, snapshot);
         TopologyDiff diff = Comparisons.of(console)
-                .of(snapshot, applied, desired, declared.declared(), RecoveryPreviews.survival(desired, snapshot))
+                .of(
+                        snapshot,
+                        applied,
+                        desired,
+                        declared.declaredVersion(),
+                        RecoveryPreviews.survival(desired, snapshot))
                 .without(unreachable);
         console.print(
                 switch (format) {
@@ -78,13 +83,13 @@ final class DriftCommand extends AbstractCommand {
                     case json -> JsonDiff.render(diff);
                 });
 
-        String clusterArguments = source.typed(topologyFile);
+        String clusterArguments = source.clusterArguments(topologyFile);
         if (!unreachable.isEmpty()) {
             console.say("What to do about " + Messages.all(unreachable) + ": stretchc status " + clusterArguments);
             return ExitCode.DIFFERENT;
         }
-        Optional<String> advice =
-                current.evacuation(snapshot, clusterArguments).or(() -> declared.release(snapshot, clusterArguments));
+        Optional<String> advice = current.findFailbackAdvice(snapshot, clusterArguments)
+                .or(() -> declared.release(snapshot, clusterArguments));
         if (advice.isPresent()) {
             console.say(advice.get());
         } else if (diff.different() && format == ReportFormat.text && canBePlanned(diff, snapshot)) {
@@ -93,8 +98,8 @@ final class DriftCommand extends AbstractCommand {
         return diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
-    private static boolean canBePlanned(TopologyDiff diff, ClusterSnapshot seen) {
-        ServerVersion version = seen.release().orElseGet(KnownReleases::newest);
+    private static boolean canBePlanned(TopologyDiff diff, ClusterSnapshot snapshot) {
+        ServerVersion version = snapshot.release().orElseGet(KnownReleases::newest);
         return diff.servers().stream().noneMatch(s -> s.effect() == ServerChange.Effect.IMPOSSIBLE)
                 && diff.streams().stream()
                         .flatMap(stream -> stream.settings().stream())

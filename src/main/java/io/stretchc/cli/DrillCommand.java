@@ -51,7 +51,7 @@ final class DrillCommand extends AbstractCommand {
     @Option(
             names = "--server-version",
             paramLabel = "V",
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             description = "nats-server release to run; fetched if this machine does not have it.")
     private @Nullable ServerVersion version;
 
@@ -71,8 +71,8 @@ final class DrillCommand extends AbstractCommand {
             throw new UsageException("The topology file is missing.");
         }
         DrillScenario chosen = chooseScenario();
-        options.check(List.of(chosen), version == null ? List.of() : List.of(version));
-        DrillReport report = new DrillRun(console, Main.asProgram(), options.request(), topologyFile, version)
+        options.checkUsage(List.of(chosen), version == null ? List.of() : List.of(version));
+        DrillReport report = new DrillRun(console, Main.asProgram(), options.toRequest(), topologyFile, version)
                 .run(chosen, reportDirectory);
         options.labOptions.format.print(console, () -> DrillView.json(report), s -> DrillText.of(report, s));
         return exitCodeOf(report);

@@ -42,7 +42,7 @@ final class DrillMatrixCommand extends AbstractCommand {
             names = "--versions",
             paramLabel = "V",
             split = ",",
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             defaultValue = "2.9.10,2.10.27,2.11.17,2.12.8,2.12.15,2.14.5,2.15.1",
             description = "Releases, joined by commas (default: ${DEFAULT-VALUE}).")
     private List<ServerVersion> versions;
@@ -66,13 +66,13 @@ final class DrillMatrixCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        options.check(scenarios, versions);
+        options.checkUsage(scenarios, versions);
         var reports = new ArrayList<DrillReport>();
         try {
             for (ServerVersion version : versions) {
-                for (DrillScenario s : scenarios) {
-                    reports.add(new DrillRun(console, Main.asProgram(), options.request(), topologyFile, version)
-                            .run(s, reportDirectory.resolve("drill-" + version + "-" + s)));
+                for (DrillScenario scenario : scenarios) {
+                    reports.add(new DrillRun(console, Main.asProgram(), options.toRequest(), topologyFile, version)
+                            .run(scenario, reportDirectory.resolve("drill-" + version + "-" + scenario)));
                 }
             }
             Files.writeString(reportDirectory.resolve("junit.xml"), DrillJunit.render(reports), StandardCharsets.UTF_8);
@@ -80,6 +80,6 @@ final class DrillMatrixCommand extends AbstractCommand {
         } catch (IOException e) {
             throw CommandExitException.unwritten(reportDirectory, e);
         }
-        return options.labOptions.show(console, reports);
+        return options.labOptions.printReports(console, reports);
     }
 }

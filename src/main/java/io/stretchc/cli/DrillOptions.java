@@ -40,10 +40,10 @@ final class DrillOptions {
     String newTopologyFile;
 
     @Mixin
-    final DrillPlace labOptions = new DrillPlace();
+    final DrillLabOptions labOptions = new DrillLabOptions();
 
-    DrillRequest request() throws LocalServerException {
-        return labOptions.request(newTopologyFile, lostSite, killApply, rate);
+    DrillRequest toRequest() throws LocalServerException {
+        return labOptions.toRequest(newTopologyFile, lostSite, killApply, rate);
     }
 
     /**
@@ -51,7 +51,7 @@ final class DrillOptions {
      *
      * @param versions the versions that the servers start with
      */
-    void check(List<DrillScenario> scenarios, List<ServerVersion> versions) {
+    void checkUsage(List<DrillScenario> scenarios, List<ServerVersion> versions) {
         if (scenarios.contains(DrillScenario.upgrade) && versions.contains(KnownReleases.newest())) {
             throw new UsageException("--scenario upgrade upgrades the servers to " + KnownReleases.newest()
                     + ", so they must start with an older release.");

@@ -48,7 +48,7 @@ final class DrillRandomCommand extends AbstractCommand {
     @Option(
             names = "--server-version",
             paramLabel = "V",
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             description = "nats-server release to run; fetched if this machine does not have it.")
     private @Nullable ServerVersion version;
 
@@ -59,14 +59,14 @@ final class DrillRandomCommand extends AbstractCommand {
     private Path reportDirectory = Path.of("nights");
 
     @Mixin
-    private final DrillPlace labOptions = new DrillPlace();
+    private final DrillLabOptions labOptions = new DrillLabOptions();
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
         OptionChecks.requireInRange("--nights", drillCount, 1, 10_000);
         List<DrillReport> reports = new DrillRun(
-                        console, Main.asProgram(), labOptions.request(null, null, false, 1), topologyFile, version)
+                        console, Main.asProgram(), labOptions.toRequest(null, null, false, 1), topologyFile, version)
                 .nights(firstSeed, drillCount, reportDirectory);
-        return labOptions.show(console, reports);
+        return labOptions.printReports(console, reports);
     }
 }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {"  stretchc explain QM102", "  stretchc explain sites.servers.host", "  stretchc explain --versions"})
 final class ExplainCommand extends AbstractCommand {
-    private static final String TOPOLOGY = "topology";
+    private static final String ROOT_KEY = "topology";
 
     @Parameters(
             index = "0",
@@ -69,7 +69,7 @@ final class ExplainCommand extends AbstractCommand {
             return ExitCode.OK;
         }
         if (!wanted.matches("[A-Z]{2}\\d+")) {
-            return key(console, term);
+            return explainKey(console, term);
         }
         String hint = Nearest.question(wanted, codes().toList());
         return console.end(
@@ -77,30 +77,30 @@ final class ExplainCommand extends AbstractCommand {
                 "there is no code " + Messages.of(term) + "." + hint + " `stretchc explain` lists all codes.");
     }
 
-    private static ExitCode key(Console console, String name) {
+    private static ExitCode explainKey(Console console, String name) {
         TopologyKey topology = Resources.topologySchema().explained();
         // Accept a path as diagnostics print it, with list indexes.
-        String path = name.replaceAll("\\[\\d*]", "").replaceFirst("^" + TOPOLOGY + "[.]", "");
-        Optional<TopologyKey> key = path.equals(TOPOLOGY)
+        String path = name.replaceAll("\\[\\d*]", "").replaceFirst("^" + ROOT_KEY + "[.]", "");
+        Optional<TopologyKey> key = path.equals(ROOT_KEY)
                 ? Optional.of(topology)
                 : topology.all().filter(k -> k.path().equals(path)).findFirst();
         if (key.isPresent()) {
             console.print(Explanation.of(key.get(), console.screen()));
             return ExitCode.OK;
         }
-        List<String> like = suggestKeys(topology, path);
+        List<String> suggestions = suggestKeys(topology, path);
         return console.end(
                 ExitCode.USAGE,
                 "there is no key " + Messages.of(name) + ". "
-                        + (like.isEmpty()
+                        + (suggestions.isEmpty()
                                 ? "`stretchc explain topology` lists the keys, and `stretchc explain` all codes."
-                                : "Did you mean " + Messages.all(like) + "?"));
+                                : "Did you mean " + Messages.all(suggestions) + "?"));
     }
 
     /** Finds the keys that end with this path, or else with the most similar known path or key name. */
     private static List<String> suggestKeys(TopologyKey root, String path) {
         List<String> paths = root.all().map(TopologyKey::path).toList();
-        List<String> exactMatches = ending(paths, path);
+        List<String> exactMatches = pathsEndingWith(paths, path);
         if (!exactMatches.isEmpty()) {
             return exactMatches;
         }
@@ -108,12 +108,12 @@ final class ExplainCommand extends AbstractCommand {
         List<String> candidates =
                 Stream.concat(paths.stream(), lastSegments).distinct().toList();
         return Nearest.to(path, candidates)
-                .map(nearest -> ending(paths, nearest))
+                .map(nearest -> pathsEndingWith(paths, nearest))
                 .orElse(List.of());
     }
 
-    private static List<String> ending(List<String> all, String path) {
-        return all.stream().filter(k -> ("." + k).endsWith("." + path)).toList();
+    private static List<String> pathsEndingWith(List<String> paths, String path) {
+        return paths.stream().filter(k -> ("." + k).endsWith("." + path)).toList();
     }
 
     private static Stream<String> codes() {
@@ -127,7 +127,7 @@ final class ExplainCommand extends AbstractCommand {
         @Override
         public Iterator<String> iterator() {
             Stream<String> keys = Resources.topologySchema().explained().all().map(TopologyKey::path);
-            return Stream.concat(codes(), Stream.concat(Stream.of(TOPOLOGY), keys))
+            return Stream.concat(codes(), Stream.concat(Stream.of(ROOT_KEY), keys))
                     .iterator();
         }
     }

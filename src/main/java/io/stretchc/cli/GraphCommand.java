@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc graph}: a topology as a picture. */
+/** {@code stretchc graph}: draws a topology as a diagram. */
 @Command(
         name = "graph",
         description = "Draw the sites, servers, placements, leaf clusters and gateways of a topology.",
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "  stretchc graph topologies/stretch.yaml --format svg > stretch.svg"
         })
 final class GraphCommand extends AbstractCommand {
-    /** The formats of a picture. */
+    /** The constants are spelled as the user types them. */
     enum Format {
         mermaid,
         svg

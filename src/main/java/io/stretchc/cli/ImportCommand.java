@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc import}: a topology from the configurations of running servers. */
+/** {@code stretchc import}: creates a topology from the configurations of running servers. */
 @Command(
         name = "import",
         description = {
@@ -63,7 +63,7 @@ final class ImportCommand extends AbstractCommand {
     @Option(
             names = "--server-version",
             paramLabel = "V",
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             description = "Version of nats-server that runs, which the files do not say (default: that of the"
                     + " snapshot, or 2.12.15).")
     private @Nullable ServerVersion version;
@@ -79,8 +79,14 @@ final class ImportCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
-        var run = new ImportRun(console);
-        var login = connectionOptions.connection();
-        return run.run(configFiles, cluster, version, snapshotFile, login, outputFile, secretsDirectory);
+        return new ImportRun(console)
+                .run(
+                        configFiles,
+                        cluster,
+                        version,
+                        snapshotFile,
+                        connectionOptions.connection(),
+                        outputFile,
+                        secretsDirectory);
     }
 }

@@ -16,13 +16,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc init}: a first topology. */
+/** {@code stretchc init}: writes a commented topology to start from. */
 @Command(
         name = "init",
         description = {
@@ -33,7 +33,8 @@ import picocli.CommandLine.Parameters;
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc init topology.yaml --cluster ORDERS --sites us,emea --servers 3 --server-version 2.10.27")
 final class InitCommand extends AbstractCommand {
-    private static final String NAME = "[A-Za-z][A-Za-z0-9_-]{0,62}";
+    private static final int MAX_SITES = 20;
+    private static final String NAME_PATTERN = "[A-Za-z][A-Za-z0-9_-]{0,62}";
     private static final String GITIGNORE = """
             # Written by `stretchc apply`. Copies of stores contain messages.
             *.stores/
@@ -70,23 +71,24 @@ final class InitCommand extends AbstractCommand {
     @Option(
             names = "--server-version",
             paramLabel = "V",
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             defaultValue = "2.12.15",
             description = "Version of nats-server (default: 2.12.15).")
     private ServerVersion version;
 
     @Override
     ExitCode run(Console console) {
-        boolean named = cluster.matches(NAME) && sites.stream().allMatch(s -> s.matches(NAME));
-        if (!named || new TreeSet<>(sites).size() != sites.size()) {
+        boolean hasValidNames = cluster.matches(NAME_PATTERN) && sites.stream().allMatch(s -> s.matches(NAME_PATTERN));
+        boolean hasDuplicates = Set.copyOf(sites).size() != sites.size();
+        if (!hasValidNames || hasDuplicates) {
             return console.end(
                     ExitCode.USAGE,
                     "names of clusters and sites must be different, begin with a letter, and contain only letters,"
                             + " digits, `_` and `-`.");
         }
         OptionChecks.requireInRange("--servers", serversPerSite, 1, 100);
-        if (sites.size() > 20) {
-            return console.end(ExitCode.USAGE, "there can be at most 20 sites.");
+        if (sites.size() > MAX_SITES) {
+            return console.end(ExitCode.USAGE, "there can be at most " + MAX_SITES + " sites.");
         }
         if (version.major() != 2 || !ServerFact.SUPPORTED.isTrueFor(version)) {
             return console.end(ExitCode.USAGE, "--server-version must be 2.9 or a later 2.x.");

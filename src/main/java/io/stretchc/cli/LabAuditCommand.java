@@ -29,7 +29,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code stretchc lab audit}: compares what a load was promised with what every replica has. */
+/** {@code stretchc lab audit}: compares the messages that were acknowledged to {@code lab load} with every replica. */
 @Command(
         name = "audit",
         description = {
@@ -46,11 +46,13 @@ import picocli.CommandLine.Option;
             "  stretchc lab audit --context local --ledger night.jsonl --format json"
         })
 final class LabAuditCommand extends AbstractCommand {
-    /** The time limit for reading a stream, unless the patience is longer. */
-    private static final Duration ONE_READING = Duration.ofSeconds(10);
+    /** The timeout for reading one stream. The first read may take as long as {@code --patience} instead. */
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
     @Mixin
-    private final LabTarget target = new LabTarget();
+    private final LoadTargetOptions target = new LoadTargetOptions();
 
     @Option(names = "--ledger", paramLabel = "FILE", required = true, description = "The ledger of the load.")
     private String ledgerFile;
@@ -61,7 +63,7 @@ final class LabAuditCommand extends AbstractCommand {
     @Option(
             names = "--patience",
             paramLabel = "TIME",
-            converter = DurationOption.class,
+            converter = DurationConverter.class,
             defaultValue = "20s",
             description = "How long to wait for leaders, and for replicas that are behind or differ (default:"
                     + " ${DEFAULT-VALUE}).")
@@ -70,18 +72,18 @@ final class LabAuditCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
         try {
-            ResolvedTopology topology = target.topology(console);
-            LedgerIndex book = book();
-            Seen seen = audit(console, topology, book);
-            AuditReport report = seen.report();
-            if (report.elsewhere(seen.cluster())) {
+            ResolvedTopology topology = target.readTopology(console);
+            LedgerIndex ledger = readLedger();
+            ClusterAudit audit = audit(console, topology, ledger);
+            AuditReport report = audit.report();
+            if (report.elsewhere(audit.cluster())) {
                 return console.end(
                         ExitCode.REFUSED,
                         "the ledger " + Messages.of(ledgerFile) + " belongs to the cluster "
-                                + Messages.of(book.header().cluster()) + ", but this cluster is "
-                                + Messages.of(seen.cluster())
+                                + Messages.of(ledger.header().cluster()) + ", but this cluster is "
+                                + Messages.of(audit.cluster())
                                 + "; name the topology, the context or a server of "
-                                + Messages.of(book.header().cluster()) + ".");
+                                + Messages.of(ledger.header().cluster()) + ".");
             }
             format.print(console, () -> AuditView.json(report), s -> AuditText.of(report, s));
             return switch (report.verdict()) {
@@ -94,7 +96,7 @@ final class LabAuditCommand extends AbstractCommand {
         }
     }
 
-    private LedgerIndex book() throws LedgerException {
+    private LedgerIndex readLedger() throws LedgerException {
         try (InputStream in = InputFile.open(ledgerFile)) {
             return new LedgerCodec().read(in);
         } catch (IOException e) {
@@ -103,59 +105,62 @@ final class LabAuditCommand extends AbstractCommand {
     }
 
     /**
-     * The findings of an audit, and where they were made.
+     * An audit report, and the cluster that was audited.
      *
-     * @param cluster the name of the cluster; empty when it is not known
+     * @param cluster the name of the cluster; empty if it is unknown
      */
-    private record Seen(AuditReport report, String cluster) {}
+    private record ClusterAudit(AuditReport report, String cluster) {}
 
-    private Seen audit(Console console, @Nullable ResolvedTopology topology, LedgerIndex book)
+    /** Reads all streams, and then rereads the unsettled ones until they settle or the timeout expires. */
+    private ClusterAudit audit(Console console, @Nullable ResolvedTopology topology, LedgerIndex ledger)
             throws QueryFault, CredentialsException {
-        LabTarget.Account account =
-                target.account(console, topology, book.header().account());
-        long end = System.nanoTime() + settleTimeout.toNanos();
-        var copies = new ArrayList<StreamCopies>();
+        LoadTargetOptions.Account account =
+                target.chooseAccount(console, topology, ledger.header().account());
+        long deadline = System.nanoTime() + settleTimeout.toNanos();
+        Duration firstReadTimeout = settleTimeout.compareTo(READ_TIMEOUT) > 0 ? settleTimeout : READ_TIMEOUT;
+        var replicas = new ArrayList<StreamCopies>();
         try (var reader = CopyReader.connect(account.login())) {
-            for (Header.Stream stream : book.header().streams()) {
-                copies.add(reader.read(
-                        book, stream, settleTimeout.compareTo(ONE_READING) > 0 ? settleTimeout : ONE_READING));
+            for (Header.Stream stream : ledger.header().streams()) {
+                replicas.add(reader.read(ledger, stream, firstReadTimeout));
             }
-            AuditReport report = Audit.of(book, copies);
+            AuditReport report = Audit.of(ledger, replicas);
             String cluster = reader.cluster();
-            while (unsettled(report) && !report.elsewhere(cluster) && System.nanoTime() < end) {
-                console.pause(Duration.ofMillis(500));
-                for (int i = 0; i < copies.size(); i++) {
-                    if (unsettled(report.streams().get(i))) {
-                        StreamCopies again =
-                                reader.read(book, book.header().streams().get(i), ONE_READING);
-                        if (noWorse(again, copies.get(i))) {
-                            copies.set(i, again);
+            while (isUnsettled(report) && !report.elsewhere(cluster) && System.nanoTime() < deadline) {
+                console.pause(RETRY_INTERVAL);
+                for (int i = 0; i < replicas.size(); i++) {
+                    if (isUnsettled(report.streams().get(i))) {
+                        StreamCopies reread =
+                                reader.read(ledger, ledger.header().streams().get(i), READ_TIMEOUT);
+                        if (isAtLeastAsComplete(reread, replicas.get(i))) {
+                            replicas.set(i, reread);
                         }
                     }
                 }
-                report = Audit.of(book, copies);
+                report = Audit.of(ledger, replicas);
             }
-            return new Seen(Audit.of(book, CopyCounts.added(console.clock(), copies, account, topology)), cluster);
+            return new ClusterAudit(
+                    Audit.of(ledger, ReplicaCounts.addReportedCounts(console.clock(), replicas, account, topology)),
+                    cluster);
         }
     }
 
-    /** Keeps the first reading of a stream when the second saw less, as happens while a leader is being elected. */
-    private static boolean noWorse(StreamCopies again, StreamCopies before) {
-        return before.leader() == null
-                || (again.leader() != null
-                        && again.unread().size() <= before.unread().size());
+    /** Returns whether a second read saw as much as the first. It may see less while a leader is being elected. */
+    private static boolean isAtLeastAsComplete(StreamCopies reread, StreamCopies previous) {
+        return previous.leader() == null
+                || (reread.leader() != null
+                        && reread.unread().size() <= previous.unread().size());
     }
 
-    private static boolean unsettled(AuditReport report) {
-        return report.streams().stream().anyMatch(LabAuditCommand::unsettled);
+    private static boolean isUnsettled(AuditReport report) {
+        return report.streams().stream().anyMatch(LabAuditCommand::isUnsettled);
     }
 
-    /** Returns whether the result may change with time: a replica catches up, a leader is elected. */
-    private static boolean unsettled(StreamAudit stream) {
+    /** Returns whether the result may still change, because a replica catches up or a leader is elected. */
+    private static boolean isUnsettled(StreamAudit stream) {
         return stream.leader() == null
                 || !stream.behind().isEmpty()
                 || !stream.divergences().isEmpty()
                 || stream.floorsBack().stream().anyMatch(FloorBack::lasting)
-                || (stream.unread().size() > 0 && stream.stream().kind() != StreamKind.QUEUE);
+                || (!stream.unread().isEmpty() && stream.stream().kind() != StreamKind.QUEUE);
     }
 }

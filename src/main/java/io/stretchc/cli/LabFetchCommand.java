@@ -1,7 +1,6 @@
 package io.stretchc.cli;
 
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.binary.BinaryException;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc lab fetch}: nats-server binaries, found or fetched. */
+/** {@code stretchc lab fetch}: finds or downloads nats-server binaries. */
 @Command(
         name = "fetch",
         description = {
@@ -46,8 +45,6 @@ final class LabFetchCommand extends AbstractCommand {
             description = "A release such as 2.12.15; or a line such as 2.12, for any release of it on this machine.")
     private List<String> versionArguments = List.of();
 
-    private List<WantedVersion> versions = List.of();
-
     @Option(
             names = "--from",
             paramLabel = "SOURCE",
@@ -65,18 +62,21 @@ final class LabFetchCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) throws BinaryException {
-        checkUsage();
+        List<WantedVersion> versions =
+                versionArguments.stream().map(LabFetchCommand::parseVersion).toList();
+        checkUsage(versions);
         var finder = new BinaryFinder(console.environment(), console::say, InstantSource.system());
-        return listOnly ? list(finder, console) : fetch(finder, console);
+        return listOnly ? list(versions, finder, console) : fetch(versions, finder, console);
     }
 
-    private void checkUsage() {
-        // not a converter: picocli calls an argument that a converter refuses "unmatched", without the reason
-        versions = versionArguments.stream()
-                .map(n -> WantedVersion.parse(n)
-                        .orElseThrow(() -> new UsageException(
-                                Messages.of(n) + " is neither a release such as 2.12.15 nor a line such as 2.12.")))
-                .toList();
+    /** This is not a picocli converter, since picocli reports an argument that one rejects as "unmatched", without the reason. */
+    private static WantedVersion parseVersion(String argument) {
+        return WantedVersion.parse(argument)
+                .orElseThrow(() -> new UsageException(
+                        Messages.of(argument) + " is neither a release such as 2.12.15 nor a line such as 2.12."));
+    }
+
+    private void checkUsage(List<WantedVersion> versions) {
         if (versions.isEmpty() && !listOnly) {
             throw new UsageException(
                     "a VERSION such as 2.12.15 is missing; `--list` shows the binaries on this machine.");
@@ -92,48 +92,64 @@ final class LabFetchCommand extends AbstractCommand {
         }
     }
 
-    private ExitCode list(BinaryFinder finder, Console console) throws BinaryException {
-        List<ServerBinary> here = finder.findAll().stream()
+    private ExitCode list(List<WantedVersion> versions, BinaryFinder finder, Console console) throws BinaryException {
+        List<ServerBinary> present = finder.findAll().stream()
                 .filter(b -> versions.isEmpty() || versions.stream().anyMatch(v -> v.matches(b.version())))
                 .toList();
         List<String> missing = versions.stream()
-                .filter(v -> here.stream().noneMatch(b -> v.matches(b.version())))
+                .filter(v -> present.stream().noneMatch(b -> v.matches(b.version())))
                 .map(WantedVersion::toString)
                 .toList();
-        ExitCode exit = show(here, missing, console);
+        ExitCode exit = printBinaries(present, missing, console);
         missing.forEach(v -> console.say("nats-server " + v + ": not on this machine"));
         return exit;
     }
 
-    /** A version that cannot be fetched does not keep the others from being fetched. */
-    private ExitCode fetch(BinaryFinder finder, Console console) {
-        var had = new ArrayList<ServerBinary>();
+    /** Fetches every version, continuing after one fails. */
+    private ExitCode fetch(List<WantedVersion> versions, BinaryFinder finder, Console console) {
+        var fetched = new ArrayList<ServerBinary>();
         var missing = new ArrayList<String>();
         for (WantedVersion version : versions) {
             try {
-                had.add(source == null ? finder.fetch(version) : finder.fetchFrom(source, version.lowest()));
+                fetched.add(source == null ? finder.fetch(version) : finder.fetchFrom(source, version.lowest()));
             } catch (BinaryException e) {
                 missing.add(version.toString());
                 console.end(ExitCode.of(e), e.getMessage());
             }
         }
-        return show(had, missing, console);
+        return printBinaries(fetched, missing, console);
     }
 
-    /** Prints the binaries; after a fetch only their paths, for scripts. */
-    private ExitCode show(List<ServerBinary> binaries, List<String> missing, Console console) {
+    /** Prints the binaries. After a fetch, the text format has only their paths, for use in scripts. */
+    private ExitCode printBinaries(List<ServerBinary> binaries, List<String> missing, Console console) {
         if (format == ViewFormat.json) {
-            List<?> found = binaries.stream()
-                    .map(b -> fields(
-                            "version", b.version().toString(),
-                            "origin", b.origin().toString(),
-                            "path", b.executable()))
-                    .toList();
-            console.print(JsonResult.text("binaries", found, "missing", missing));
+            console.print(JsonResult.document(
+                    new FetchJson(binaries.stream().map(BinaryJson::of).toList(), missing)));
         } else {
-            String line = listOnly ? "%1$-9s  %2$-20s  %3$s\n" : "%3$s\n";
-            binaries.forEach(b -> console.print(line.formatted(b.version(), b.origin(), b.executable())));
+            binaries.forEach(binary -> console.print(formatLine(binary) + "\n"));
         }
         return missing.isEmpty() ? ExitCode.OK : ExitCode.UNREACHABLE;
+    }
+
+    private String formatLine(ServerBinary binary) {
+        return listOnly
+                ? "%-9s  %-20s  %s".formatted(binary.version(), binary.origin(), binary.executable())
+                : binary.executable().toString();
+    }
+
+    private record FetchJson(
+            @JsonProperty("binaries") List<BinaryJson> binaries,
+            @JsonProperty("missing") List<String> missing) {}
+
+    private record BinaryJson(
+            @JsonProperty("version") String version,
+            @JsonProperty("origin") String origin,
+            @JsonProperty("path") String path) {
+        static BinaryJson of(ServerBinary binary) {
+            return new BinaryJson(
+                    binary.version().toString(),
+                    binary.origin().toString(),
+                    binary.executable().toString());
+        }
     }
 }

@@ -36,7 +36,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code stretchc lab load}: sends messages at a steady rate, and records in a ledger what became of each. */
+/** {@code stretchc lab load}: publishes messages at a steady rate, and records the outcome of each in a ledger. */
 @Command(
         name = "load",
         description = {
@@ -53,15 +53,19 @@ import picocli.CommandLine.Option;
             "  stretchc lab audit topologies/stretch.yaml --ledger night.jsonl"
         })
 final class LabLoadCommand extends AbstractCommand {
-    private static final Duration GIVE_UP = Duration.ofSeconds(60);
+    /** How long a message is retried. */
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_REPLICAS = 3;
 
     @Mixin
-    private final LabTarget target = new LabTarget();
+    private final LoadTargetOptions target = new LoadTargetOptions();
 
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            converter = DurationOption.class,
+            converter = DurationConverter.class,
             defaultValue = "30s",
             description = "How long to send, such as 30s or 5m (default: ${DEFAULT-VALUE}).")
     private Duration duration;
@@ -104,7 +108,7 @@ final class LabLoadCommand extends AbstractCommand {
     @Option(
             names = "--deadline",
             paramLabel = "TIME",
-            converter = DurationOption.class,
+            converter = DurationConverter.class,
             defaultValue = "2s",
             description = "How long an attempt waits for its ack (default: ${DEFAULT-VALUE}).")
     private Duration ackTimeout;
@@ -112,7 +116,7 @@ final class LabLoadCommand extends AbstractCommand {
     @Option(
             names = "--drain",
             paramLabel = "TIME",
-            converter = DurationOption.class,
+            converter = DurationConverter.class,
             defaultValue = "60s",
             description = "How long to wait at the end for acks that are still open (default: ${DEFAULT-VALUE}).")
     private Duration drainTimeout;
@@ -120,10 +124,10 @@ final class LabLoadCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) throws StretchcException {
         checkUsage();
-        String run = Long.toString(InstantSource.system().millis(), 36);
-        Path file = Objects.requireNonNullElse(ledgerFile, Path.of("load-" + run + ".jsonl"));
+        String runId = Long.toString(InstantSource.system().millis(), 36);
+        Path file = Objects.requireNonNullElse(ledgerFile, Path.of("load-" + runId + ".jsonl"));
         try {
-            return load(console, target.topology(console), run, file);
+            return runLoad(console, target.readTopology(console), runId, file);
         } catch (FileAlreadyExistsException e) {
             return console.end(
                     ExitCode.INVALID,
@@ -143,107 +147,111 @@ final class LabLoadCommand extends AbstractCommand {
                 throw new UsageException(Messages.of(kind) + " is not one of the streams r1, r3, kv, wq.");
             }
         }
-        if (setups(3).isEmpty()) {
+        if (chooseStreams(MAX_REPLICAS).isEmpty()) {
             throw new UsageException("there is no stream to send to; name one with --streams or --stream.");
         }
     }
 
-    private ExitCode load(Console console, @Nullable ResolvedTopology topology, String run, Path file)
+    private ExitCode runLoad(Console console, @Nullable ResolvedTopology topology, String runId, Path file)
             throws StretchcException, IOException {
-        LabTarget.Account account = target.account(console, topology, null);
-        Optional<LabState> lab = target.lab(console, topology);
-        int servers = topology == null ? 3 : topology.backbone().voters().size();
+        LoadTargetOptions.Account account = target.chooseAccount(console, topology, null);
+        Optional<LabState> lab = target.findLab(console, topology);
+        int servers =
+                topology == null ? MAX_REPLICAS : topology.backbone().voters().size();
         var plan = new LoadPlan(
-                run,
+                runId,
                 account.name(),
                 LoadSites.of(lab, topology, account.login()),
-                setups(Math.max(1, Math.min(3, servers))),
+                chooseStreams(Math.max(1, Math.min(MAX_REPLICAS, servers))),
                 writers,
                 rate,
                 duration,
                 ackTimeout,
-                GIVE_UP,
+                RETRY_TIMEOUT,
                 drainTimeout);
         SortedMap<String, Counted> counted;
-        try (var wire = JnatsLoadTransport.connect(account.login(), run);
-                var journal = LedgerFile.create(file)) {
-            var load = new Load(plan, wire, journal, System::nanoTime, InstantSource.system());
-            Thread self = Thread.currentThread();
-            var onExit = new OnExit(() -> end(load, self));
+        try (var transport = JnatsLoadTransport.connect(account.login(), runId);
+                var ledger = LedgerFile.create(file)) {
+            var load = new Load(plan, transport, ledger, System::nanoTime, InstantSource.system());
+            Thread commandThread = Thread.currentThread();
+            var onExit = new OnExit(() -> stopAndAwait(load, commandThread));
             try {
-                counted = load.run(p -> {
-                    journal.flush();
-                    console.waits(progress(p));
+                counted = load.run(progress -> {
+                    ledger.flush();
+                    console.waits(describeProgress(progress));
                 });
             } catch (StretchcException e) {
-                journal.discard(); // unless something was sent
+                ledger.discard(); // keeps the file if any message was sent
                 throw e;
             } finally {
                 onExit.close();
             }
         }
         console.say("the ledger is " + Messages.of(file));
-        console.print(table(counted, console.screen()));
+        console.print(renderCounts(counted, console.screen()));
         return ExitCode.OK;
     }
 
-    /** The counts of the load, a line for each stream, and the most frequent reason for refusals. */
-    private static String table(SortedMap<String, Counted> streams, Screen screen) {
+    /** Renders a row of counts for each stream, and the most frequent reason for refusals. */
+    private static String renderCounts(SortedMap<String, Counted> streams, Screen screen) {
         Columns table = screen.table().add("stream", "attempts", "acks", "timeouts", "refusals", "taken");
-        streams.forEach((stream, c) -> {
-            var counts = Stream.of(c.attempts(), c.acks(), c.timeouts(), c.refusals(), c.taken());
+        streams.forEach((stream, counted) -> {
+            var counts = Stream.of(
+                    counted.attempts(), counted.acks(), counted.timeouts(), counted.refusals(), counted.taken());
             table.add(Stream.concat(Stream.of(Messages.plain(stream)), counts.map(String::valueOf))
                     .toArray(String[]::new));
         });
-        Counted all = streams.values().stream().reduce(new Counted(), Counted::plus);
+        Counted total = streams.values().stream().reduce(new Counted(), Counted::plus);
         return table.text("")
-                + all.commonest()
+                + total.commonest()
                         .map(reason -> "Most refusals: " + Messages.plain(reason) + " ("
-                                + all.reasons().get(reason) + " of " + all.refusals() + ")\n")
+                                + total.reasons().get(reason) + " of " + total.refusals() + ")\n")
                         .orElse("");
     }
 
-    /** Handles Ctrl-C: the process stays until the command has ended properly. */
-    private static void end(Load load, Thread command) {
+    /** Handles Ctrl-C: stops the load, and keeps the process alive until the ledger is complete. */
+    private static void stopAndAwait(Load load, Thread command) {
         load.stop();
         try {
-            command.join(30_000);
+            command.join(SHUTDOWN_TIMEOUT.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private String progress(LoadProgress p) {
-        Counted all = p.total();
+    private String describeProgress(LoadProgress progress) {
+        Counted total = progress.total();
         return String.format(
                 Locale.ROOT,
                 "%s, %d sent, %d acked, %d late, %d refused, %d open",
-                p.draining() ? "draining" : Math.max(0, duration.toSeconds() - p.elapsed()) + " s to go",
-                all.attempts(),
-                all.acks(),
-                all.timeouts(),
-                all.refusals(),
-                p.open());
+                progress.draining() ? "draining" : Math.max(0, duration.toSeconds() - progress.elapsed()) + " s to go",
+                total.attempts(),
+                total.acks(),
+                total.timeouts(),
+                total.refusals(),
+                progress.open());
     }
 
-    /** The streams that were asked for: its own, by their words, and existing ones. */
-    private List<StreamSetup> setups(int replicas) {
-        var own = new LinkedHashMap<String, StreamSetup>();
-        own.put("r1", setup("LOAD_R1", StreamKind.LOG, "load.r1.*", 1));
-        own.put("r3", setup("LOAD_R3", StreamKind.LOG, "load.r3.*", replicas));
-        own.put("kv", setup("KV_LOAD", StreamKind.LATEST, "$KV.LOAD.>", replicas));
-        own.put("wq", setup("LOAD_WQ", StreamKind.QUEUE, "load.wq.*", replicas));
-        own.keySet().retainAll(builtInStreams);
+    /**
+     * Returns the built-in streams that {@code --streams} selects, then the existing ones that {@code --stream} names.
+     */
+    private List<StreamSetup> chooseStreams(int replicas) {
+        var builtIn = new LinkedHashMap<String, StreamSetup>();
+        builtIn.put("r1", builtInStream("LOAD_R1", StreamKind.LOG, "load.r1.*", 1));
+        builtIn.put("r3", builtInStream("LOAD_R3", StreamKind.LOG, "load.r3.*", replicas));
+        builtIn.put("kv", builtInStream("KV_LOAD", StreamKind.LATEST, "$KV.LOAD.>", replicas));
+        builtIn.put("wq", builtInStream("LOAD_WQ", StreamKind.QUEUE, "load.wq.*", replicas));
+        builtIn.keySet().retainAll(builtInStreams);
         return Stream.concat(
-                        own.values().stream(),
+                        builtIn.values().stream(),
                         existingStreams.stream()
                                 .distinct()
                                 .map(n -> new StreamSetup(n, StreamKind.LOG, List.of(), 0, List.of(), false, true)))
                 .toList();
     }
 
-    private StreamSetup setup(String name, StreamKind kind, String subject, int replicas) {
-        boolean consumer = kind != StreamKind.LATEST;
-        return new StreamSetup(name, kind, List.of(subject), replicas, tags, true, consumer);
+    private StreamSetup builtInStream(String name, StreamKind kind, String subject, int replicas) {
+        boolean hasConsumer = kind != StreamKind.LATEST;
+        return new StreamSetup(name, kind, List.of(subject), replicas, tags, true, hasConsumer);
     }
 }

@@ -5,12 +5,13 @@ import io.stretchc.lab.process.Distance;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Age;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options for the networks of a lab, and for the distance between its sites. */
+/** The options for the network of a lab, and for simulated latency and packet loss between its sites. */
 final class LabNetworkOptions {
 
     @Option(
@@ -28,25 +29,25 @@ final class LabNetworkOptions {
     @Option(
             names = "--delay",
             paramLabel = "TIME",
-            converter = PacketTime.class,
+            converter = DelayConverter.class,
             description = "With --netns: the time that a packet takes from one site to another, such as 40ms.")
     private @Nullable Duration delay;
 
     @Option(
             names = "--jitter",
             paramLabel = "TIME",
-            converter = PacketTime.class,
+            converter = DelayConverter.class,
             description = "With --delay: by how much this time varies, up and down.")
     private @Nullable Duration jitter;
 
     @Option(
             names = "--loss",
             paramLabel = "P%",
-            converter = Percentage.class,
+            converter = PercentageConverter.class,
             description = "With --netns: how many packets between sites are lost.")
     private @Nullable Double lossPercent;
 
-    /** The distance between sites, if one was given. */
+    /** Returns the simulated network conditions; null if none were requested. */
     @Nullable
     Distance distance() throws LocalServerException {
         if (delay == null && jitter == null && lossPercent == null) {
@@ -57,21 +58,23 @@ final class LabNetworkOptions {
                     "--delay, --jitter and --loss need --netns: without it, all servers share one network interface.");
         }
         return Distance.of(
-                delay == null ? Duration.ZERO : delay,
-                jitter == null ? Duration.ZERO : jitter,
-                lossPercent == null ? 0 : lossPercent);
+                Objects.requireNonNullElse(delay, Duration.ZERO),
+                Objects.requireNonNullElse(jitter, Duration.ZERO),
+                Objects.requireNonNullElse(lossPercent, 0.0));
     }
 
     /** Parses a duration that may be zero. */
-    static final class PacketTime implements ITypeConverter<Duration> {
+    static final class DelayConverter implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String value) {
-            return Age.parse(value).filter(Age::none).isPresent() ? Duration.ZERO : new DurationOption().convert(value);
+            return Age.parse(value).filter(Age::none).isPresent()
+                    ? Duration.ZERO
+                    : new DurationConverter().convert(value);
         }
     }
 
-    /** Parses a percentage, with or without its sign. */
-    static final class Percentage implements ITypeConverter<Double> {
+    /** Parses a percentage, with or without {@code %}. */
+    static final class PercentageConverter implements ITypeConverter<Double> {
         @Override
         public Double convert(String value) {
             if (!value.matches("\\d{1,3}(\\.\\d{1,6})?%?")) {

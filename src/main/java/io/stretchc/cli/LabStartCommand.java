@@ -40,7 +40,7 @@ final class LabStartCommand extends AbstractCommand {
     @Option(
             names = "--server-version",
             paramLabel = "V",
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             description = "nats-server release that they run from now on; fetched if this machine does not have it.")
     private @Nullable ServerVersion version;
 

@@ -34,12 +34,12 @@ final class LabStatusCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        LabCatalog labs = LabCatalog.of(console.environment());
+        LabCatalog catalog = LabCatalog.of(console.environment());
         List<LabState> shown = selection.labName().isPresent() || !arguments.isEmpty()
                 ? List.of(selection.selectWithoutTargets(console, arguments).state())
-                : labs.home().all();
+                : catalog.home().all();
         format.print(console, () -> LabView.json(shown), screen -> LabView.text(shown, screen));
-        labs.home().broken().forEach(b -> console.say("stretchc: " + b));
+        catalog.home().broken().forEach(b -> console.say("stretchc: " + b));
         return ExitCode.OK;
     }
 }

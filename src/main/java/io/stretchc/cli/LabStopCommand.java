@@ -38,7 +38,7 @@ final class LabStopCommand extends AbstractCommand {
             LabOutput.printServers(
                     console,
                     "stopped",
-                    Processes.stop(servers, Duration.ofSeconds(timeoutSeconds)),
+                    Processes.stopInLameDuckMode(servers, Duration.ofSeconds(timeoutSeconds)),
                     "none of them was running");
         }
         return ExitCode.OK;

@@ -59,7 +59,8 @@ import picocli.CommandLine.Parameters;
             "  stretchc lab up topologies/stretch.yaml --netns --delay 40ms --jitter 5ms --loss 1%%"
         })
 final class LabUpCommand extends AbstractCommand {
-    private static final String ALL = "";
+    /** The key of a {@code --server-version} that names no server or site. */
+    private static final String ALL_SERVERS = "";
 
     @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
     private String topologyFile;
@@ -95,15 +96,11 @@ final class LabUpCommand extends AbstractCommand {
                             + " meaning.");
         }
         Instant start = Instant.now();
-        Map<String, ServerVersion> wanted = wanted();
-        ResolvedTopology topology = TopologyLoader.read(console, topologyFile, wanted.get(ALL));
-        LabName lab = labName == null
-                ? LabName.ofCluster(topology.backbone().name())
-                : LabName.parse(labName)
-                        .orElseThrow(() -> LocalServerException.invalid(Messages.of(String.valueOf(labName))
-                                + " cannot name a lab: letters, digits, `_`, `-` and `.` can."));
-        Map<ServerVersion, ServerBinary> binaries = binaries(console, topology, wanted);
-        ResolvedTopology oldest = onOldest(console, topology, binaries);
+        Map<String, ServerVersion> versions = parseVersions();
+        ResolvedTopology topology = TopologyLoader.read(console, topologyFile, versions.get(ALL_SERVERS));
+        LabName lab = labName == null ? LabName.ofCluster(topology.backbone().name()) : parseLabName(labName);
+        Map<ServerVersion, ServerBinary> binaries = fetchBinaries(console, topology, versions);
+        ResolvedTopology oldest = resolveForOldestVersion(console, topology, binaries);
         var compiler = new ConfigCompiler(Resources.templates());
         var plan = new LabPlan(
                 lab,
@@ -112,82 +109,92 @@ final class LabUpCommand extends AbstractCommand {
                 network.firstPort,
                 network.usesNamespaces,
                 distance,
-                s -> Objects.requireNonNull(binaries.get(version(s, wanted, topology))),
+                s -> Objects.requireNonNull(binaries.get(versionOf(s, versions, topology))),
                 compiler::compile,
                 LabKeys.fresh());
         Lab.Opened opened = Lab.make(LabCatalog.of(console.environment()).home(), plan, console.environment());
-        try (Lab made = opened.lab()) {
+        try (Lab openLab = opened.lab()) {
             opened.notes().forEach(n -> console.say("lab " + lab + ": " + n));
-            LabChange.settle(console, made, topologyFile, oldest);
-            return up(console, made, oldest, opened.fresh(), start);
+            LabChange.settle(console, openLab, topologyFile, oldest);
+            List<LocalServer> started = startMembers(opened);
+            console.waits(Messages.count(started.size(), "server") + " of the lab started");
+            return awaitAndReport(console, openLab, oldest, start);
         }
     }
 
-    private ExitCode up(Console console, Lab lab, ResolvedTopology topology, boolean fresh, Instant start)
-            throws LocalServerException {
-        List<LocalServer> members = Lab.members(lab.state());
-        List<LocalServer> started;
+    private static LabName parseLabName(String name) throws LocalServerException {
+        return LabName.parse(name)
+                .orElseThrow(() -> LocalServerException.invalid(
+                        Messages.of(name) + " cannot name a lab: letters, digits, `_`, `-` and `.` can."));
+    }
+
+    private static List<LocalServer> startMembers(Lab.Opened opened) throws LocalServerException {
+        Lab lab = opened.lab();
         try {
-            started = lab.start(members);
+            return lab.start(Lab.members(lab.state()));
         } catch (LocalServerException e) {
-            if (fresh) {
-                lab.down(); // a lab that could not begin leaves nothing behind
+            if (opened.fresh()) {
+                lab.down(); // a new lab that cannot start leaves nothing behind
             }
             throw e;
         }
-        console.waits(Messages.count(started.size(), "server") + " of the lab started");
-        boolean complete = true;
+    }
+
+    private ExitCode awaitAndReport(Console console, Lab lab, ResolvedTopology topology, Instant start)
+            throws LocalServerException {
+        List<LocalServer> members = Lab.members(lab.state());
+        boolean hasAllStreams = true;
         if (!noWait) {
             var readiness = new Readiness(console, lab, Duration.ofSeconds(timeoutSeconds), Lab.connected(topology));
             readiness.await(members, false);
             if (!noStreams) {
-                complete = new DeclaredStreams(console, lab.state(), topology).create();
+                hasAllStreams = new DeclaredStreams(console, lab.state(), topology).create();
                 readiness.await(lab.state().backbone(), members, false);
             }
         }
         console.print(LabView.text(List.of(lab.state()), console.screen()));
         console.say("lab " + lab.state().name() + (noWait ? ": started, in " : ": ready, in ")
                 + Messages.seconds(Duration.between(start, Instant.now()).toNanos()));
-        return complete ? ExitCode.OK : ExitCode.DIFFERENT;
+        return hasAllStreams ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
-    /** The versions by the name of a server or site; the empty name stands for all others. */
-    private Map<String, ServerVersion> wanted() {
-        var wanted = new TreeMap<String, ServerVersion>();
-        for (String text : versionArguments) {
-            int at = text.lastIndexOf('=');
-            Optional<ServerVersion> version = WantedVersion.parse(text.substring(at + 1))
+    /** Parses {@code --server-version} into versions by the name of a server or site, or by {@link #ALL_SERVERS}. */
+    private Map<String, ServerVersion> parseVersions() {
+        var versions = new TreeMap<String, ServerVersion>();
+        for (String argument : versionArguments) {
+            int separator = argument.lastIndexOf('=');
+            Optional<ServerVersion> version = WantedVersion.parse(argument.substring(separator + 1))
                     .filter(w -> !w.line())
                     .map(WantedVersion::lowest);
             if (version.isEmpty()) {
-                throw new UsageException(Messages.of(text) + " is not a release such as 2.12.15 or us_1=2.12.15.");
+                throw new UsageException(Messages.of(argument) + " is not a release such as 2.12.15 or us_1=2.12.15.");
             }
             if (KnownReleases.skips(version.get())) {
-                throw new UsageException(VersionOption.skipped(version.get()) + ".");
+                throw new UsageException(VersionConverter.describeSkipped(version.get()) + ".");
             }
-            wanted.put(at < 0 ? ALL : text.substring(0, at), version.get());
+            versions.put(separator < 0 ? ALL_SERVERS : argument.substring(0, separator), version.get());
         }
-        return wanted;
+        return versions;
     }
 
-    /** The release of a server; null if none is wanted. */
-    private static @Nullable ServerVersion version(
-            ServerModel server, Map<String, ServerVersion> wanted, ResolvedTopology topology) {
-        String site = server.site() == null ? ALL : server.site().text();
-        ServerVersion usual = wanted.getOrDefault(site, topology.backbone().version());
-        return wanted.getOrDefault(server.name().text(), usual);
+    /**
+     * Returns the version requested for a server, else for its site, else that of the topology; null if there is none.
+     */
+    private static @Nullable ServerVersion versionOf(
+            ServerModel server, Map<String, ServerVersion> versions, ResolvedTopology topology) {
+        String site = server.site() == null ? ALL_SERVERS : server.site().text();
+        ServerVersion siteVersion =
+                versions.getOrDefault(site, topology.backbone().version());
+        return versions.getOrDefault(server.name().text(), siteVersion);
     }
 
-    private Map<ServerVersion, ServerBinary> binaries(
-            Console console, ResolvedTopology topology, Map<String, ServerVersion> wanted)
+    private Map<ServerVersion, ServerBinary> fetchBinaries(
+            Console console, ResolvedTopology topology, Map<String, ServerVersion> versions)
             throws LocalServerException, BinaryException {
         List<ServerModel> servers =
                 topology.clusters().stream().flatMap(c -> c.all()).toList();
-        for (String target : wanted.keySet()) {
-            if (!target.equals(ALL)
-                    && servers.stream()
-                            .noneMatch(s -> s.name().text().equals(target)
-                                    || (s.site() != null && s.site().text().equals(target)))) {
+        for (String target : versions.keySet()) {
+            if (!target.equals(ALL_SERVERS) && servers.stream().noneMatch(server -> hasNameOrSite(server, target))) {
                 throw LocalServerException.invalid("--server-version names " + Messages.of(target)
                         + ", but the topology has no such server or site.");
             }
@@ -195,7 +202,7 @@ final class LabUpCommand extends AbstractCommand {
         var finder = new BinaryFinder(console.environment(), console::say, InstantSource.system());
         var binaries = new TreeMap<ServerVersion, ServerBinary>();
         for (ServerModel server : servers) {
-            ServerVersion version = version(server, wanted, topology);
+            ServerVersion version = versionOf(server, versions, topology);
             if (version == null) {
                 throw LocalServerException.invalid(
                         "The topology does not declare a nats-server version; give --server-version.");
@@ -207,8 +214,10 @@ final class LabUpCommand extends AbstractCommand {
         return binaries;
     }
 
-    /** Configurations are compiled for the oldest release that runs, since it refuses settings that it does not know. */
-    private ResolvedTopology onOldest(
+    /**
+     * Resolves the topology for the oldest version in the lab, since a server rejects settings that it does not know.
+     */
+    private ResolvedTopology resolveForOldestVersion(
             Console console, ResolvedTopology topology, Map<ServerVersion, ServerBinary> binaries)
             throws LocalServerException {
         ServerVersion oldest = binaries.keySet().stream()
@@ -217,5 +226,10 @@ final class LabUpCommand extends AbstractCommand {
         return oldest.equals(topology.backbone().version())
                 ? topology
                 : TopologyLoader.read(console, topologyFile, oldest);
+    }
+
+    private static boolean hasNameOrSite(ServerModel server, String name) {
+        return server.name().text().equals(name)
+                || (server.site() != null && server.site().text().equals(name));
     }
 }

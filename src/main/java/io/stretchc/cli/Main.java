@@ -42,7 +42,7 @@ public final class Main {
         Terminal terminal = Terminal.of(System.getProperty("stretchc.terminal", ""));
         Console console = createConsole(out, err, in, System.getenv(), terminal, SystemClock.sinceProcessStart());
 
-        int exitCode = run(console.alive(), args);
+        int exitCode = run(console.startWaitIndicator(), args);
         if (standardOutput.hasFailed()) {
             err.println("stretchc: standard output could not be written; the results above are not complete.");
             exitCode = ExitCode.UNREACHABLE.number();
@@ -103,7 +103,7 @@ public final class Main {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(helpWidth(console))
-                .setParameterExceptionHandler(new WrongUsage())
+                .setParameterExceptionHandler(new UsageErrorHandler())
                 .setExecutionStrategy(new CommandExecutor())
                 .setExecutionExceptionHandler(bugReporter)
                 .registerConverter(Integer.class, new IntegerConverter())

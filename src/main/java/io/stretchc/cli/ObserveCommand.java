@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "  stretchc observe --archive gathered.zip -o snapshot.json"
         })
 final class ObserveCommand extends AbstractCommand {
-    private static final int MOST_GAPS = 20;
+    private static final int MAX_LISTED_GAPS = 20;
 
     @Parameters(
             index = "0",
@@ -64,10 +64,10 @@ final class ObserveCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) throws StretchcException {
         ResolvedTopology topology = readOptionalTopology(console, topologyFile);
-        return write(console, look(console, topology), topology);
+        return write(console, observe(console, topology), topology);
     }
 
-    private ClusterSnapshot look(Console console, @Nullable ResolvedTopology topology) throws StretchcException {
+    private ClusterSnapshot observe(Console console, @Nullable ResolvedTopology topology) throws StretchcException {
         if (archive != null) {
             return ArchiveReader.read(archive, LiveCluster.expected(topology));
         }
@@ -84,28 +84,28 @@ final class ObserveCommand extends AbstractCommand {
             throw CommandExitException.unwritten(outputFile, e);
         }
         Census census = Census.of(snapshot, topology == null ? null : Census.Roll.of(topology));
-        summary(console, snapshot);
+        printSummary(console, snapshot);
         CensusText.of(census).forEach(console::say);
         return census.twoClusters() ? ExitCode.REFUSED : ExitCode.OK;
     }
 
-    private static void summary(Console console, ClusterSnapshot snapshot) {
+    private static void printSummary(Console console, ClusterSnapshot snapshot) {
         String leader = snapshot.meta().now().leader() == null
                 ? "no meta leader"
                 : "meta leader " + Messages.of(snapshot.meta().now().leader());
-        long led = snapshot.streams().stream()
+        long streamsWithLeader = snapshot.streams().stream()
                 .filter(s -> s.now().leader() != null)
                 .count();
         console.say("cluster " + Messages.of(snapshot.cluster()) + ": "
                 + Messages.count(snapshot.members().size(), "server") + ", " + leader + " of "
                 + Messages.count(snapshot.meta().size(), "member") + ", "
-                + Messages.count(snapshot.streams().size(), "stream") + " (" + led + " with a leader), "
+                + Messages.count(snapshot.streams().size(), "stream") + " (" + streamsWithLeader + " with a leader), "
                 + Messages.count(snapshot.gaps().size(), "gap"));
-        for (Gap gap : snapshot.gaps().stream().limit(MOST_GAPS).toList()) {
+        for (Gap gap : snapshot.gaps().stream().limit(MAX_LISTED_GAPS).toList()) {
             console.say("  not seen: " + Messages.plain(gap.subject()) + ": " + Messages.sentence(gap.reason()));
         }
-        if (snapshot.gaps().size() > MOST_GAPS) {
-            console.say("  and " + (snapshot.gaps().size() - MOST_GAPS) + " more");
+        if (snapshot.gaps().size() > MAX_LISTED_GAPS) {
+            console.say("  and " + (snapshot.gaps().size() - MAX_LISTED_GAPS) + " more");
         }
     }
 }

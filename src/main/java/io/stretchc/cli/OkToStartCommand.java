@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc ok-to-start}: whether a server may start after a boot. */
+/** {@code stretchc ok-to-start}: checks whether a server may start after its host has booted. */
 @Command(
         name = "ok-to-start",
         description = {

@@ -8,6 +8,7 @@ import io.stretchc.change.stop.CatchUp;
 import io.stretchc.change.stop.Obstacle;
 import io.stretchc.change.stop.StopAnswer;
 import io.stretchc.change.stop.StopQuestion;
+import io.stretchc.change.stop.StopTolerance;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -22,13 +23,16 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.render.StopView;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code stretchc ok-to-stop}: whether servers can be stopped now. */
+/** {@code stretchc ok-to-stop}: checks whether servers can be stopped without a loss of quorum. */
 @Command(
         name = "ok-to-stop",
         description = {
@@ -43,10 +47,10 @@ import picocli.CommandLine.Option;
             "  stretchc ok-to-stop us_1 topologies/stretch.yaml --then --timeout 10m"
         })
 final class OkToStopCommand extends AbstractCommand {
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration OBSERVATION_INTERVAL = Duration.ofSeconds(1);
 
     @Mixin
-    private final ChosenServers servers = new ChosenServers();
+    private final ServerSelection servers = new ServerSelection();
 
     @Option(
             names = "--max",
@@ -78,7 +82,7 @@ final class OkToStopCommand extends AbstractCommand {
     @Option(
             names = "--timeout",
             paramLabel = "D",
-            converter = DurationOption.class,
+            converter = DurationConverter.class,
             defaultValue = "10m",
             description = "Wait no longer with --then (default: ${DEFAULT-VALUE}).")
     private Duration timeout;
@@ -87,76 +91,101 @@ final class OkToStopCommand extends AbstractCommand {
     private ViewFormat format = ViewFormat.text;
 
     @Mixin
-    private final LookOptions source = new LookOptions();
+    private final ClusterSourceOptions source = new ClusterSourceOptions();
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
         OptionChecks.requireAtLeast("--looks", observations, 1);
         OptionChecks.requireAtLeast("--max", maxServers, 1);
-        if (!source.live() && awaitsCatchUp) {
+        if (!source.isLive() && awaitsCatchUp) {
             throw new UsageException("--then waits for a live cluster, and --snapshot reads a file; use one of them.");
         }
         return source.compare(
                 console,
-                servers.file(),
-                (topology, live) -> awaitsCatchUp ? await(console, topology, live) : ask(console, topology, live));
+                servers.topologyFile(),
+                (topology, live) ->
+                        awaitsCatchUp ? awaitCatchUp(console, topology, live) : checkStop(console, topology, live));
     }
 
-    private ExitCode ask(Console console, LiveTopology topology, LiveSource live)
+    /** Observes until there are enough snapshots, or until one shows that the answer is no. */
+    private ExitCode checkStop(Console console, LiveTopology declared, LiveSource live)
             throws QueryFault, CredentialsException {
-        var seen = new ArrayList<ClusterSnapshot>();
-        int wanted = source.live() ? observations : 1;
+        var snapshots = new ArrayList<ClusterSnapshot>();
+        int neededSnapshots = source.isLive() ? observations : 1;
         while (true) {
-            ClusterSnapshot now = source.look(console, live);
-            LiveTopology there = topology.adopting(now);
-            if (LookOptions.refuses(console, there.census(now))) {
+            ClusterSnapshot snapshot = source.observe(console, live);
+            LiveTopology current = declared.adopting(snapshot);
+            if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
                 return ExitCode.REFUSED;
             }
-            seen.add(now);
-            var question = new StopQuestion(there.topology(), seen, singlesMayPause, mixedVersions);
-            List<ServerName> chosen = servers.of(there.topology());
-            boolean hopeless = maxServers == null && !question.obstacles(chosen).isEmpty();
-            if (seen.size() >= wanted || hopeless || !Watcher.pause(BETWEEN_LOOKS)) {
-                StopAnswer answer = question.answer(chosen, maxServers == null ? chosen.size() : maxServers);
-                format.print(console, () -> StopView.json(answer), s -> StopView.text(answer, s));
-                if (!answer.yes()
-                        && format == ViewFormat.text
-                        && answer.obstacles().stream().anyMatch(o -> o.kind() == Obstacle.Kind.NO_QUORUM)) {
-                    wayOut(console, there, now, chosen);
+            snapshots.add(snapshot);
+            var question = new StopQuestion(current.topology(), snapshots, tolerances());
+            List<ServerName> chosen = servers.resolve(current.topology());
+            boolean isRuledOut =
+                    maxServers == null && !question.obstacles(chosen).isEmpty();
+            if (snapshots.size() >= neededSnapshots || isRuledOut || !Watcher.pause(OBSERVATION_INTERVAL)) {
+                StopAnswer answer = question.answer(chosen, Objects.requireNonNullElse(maxServers, chosen.size()));
+                format.print(console, () -> StopView.json(answer), screen -> StopView.text(answer, screen));
+                if (format == ViewFormat.text && wouldLoseQuorum(answer)) {
+                    suggestDrain(console, current, snapshot, chosen);
                 }
                 return answer.yes() ? ExitCode.OK : ExitCode.DIFFERENT;
             }
         }
     }
 
-    /** Names the plan that makes the stop safe, or the reason why there is none now. */
-    private void wayOut(Console console, LiveTopology there, ClusterSnapshot now, List<ServerName> chosen) {
+    private Set<StopTolerance> tolerances() {
+        Set<StopTolerance> tolerances = EnumSet.noneOf(StopTolerance.class);
+        if (singlesMayPause) {
+            tolerances.add(StopTolerance.SINGLE_REPLICA_PAUSE);
+        }
+        if (mixedVersions) {
+            tolerances.add(StopTolerance.MIXED_VERSIONS);
+        }
+        return tolerances;
+    }
+
+    private static boolean wouldLoseQuorum(StopAnswer answer) {
+        return !answer.yes()
+                && answer.obstacles().stream().anyMatch(obstacle -> obstacle.kind() == Obstacle.Kind.NO_QUORUM);
+    }
+
+    /** Suggests the plan that drains the servers, or explains why there is no such plan now. */
+    private void suggestDrain(
+            Console console, LiveTopology current, ClusterSnapshot snapshot, List<ServerName> chosen) {
         var input = new PlanInput(
-                there.topology(), new Plan.Source(servers.file(), there.hash()), now, "sha256:foreseen", null);
+                current.topology(),
+                new Plan.Source(servers.topologyFile(), current.hash()),
+                snapshot,
+                "sha256:foreseen",
+                null);
         PlanResult result = Planner.plan(input, new Scenario.Evacuate(chosen));
         if (result instanceof PlanResult.Refused refused) {
             Refusal first = refused.reasons().get(0);
             console.say("No evacuation can make the stop safe now. " + first.sentence() + " " + first.wayOut());
         } else if (result instanceof PlanResult.Planned) {
-            console.say("To make the stop safe: stretchc plan --stop " + servers.typed() + " "
-                    + source.typed(servers.file()));
+            console.say("To make the stop safe: stretchc plan --stop " + servers.toStopArgument() + " "
+                    + source.clusterArguments(servers.topologyFile()));
         }
     }
 
-    private ExitCode await(Console console, LiveTopology topology, LiveSource live)
+    /** Waits until the servers have been caught up in enough consecutive observations, or until the timeout. */
+    private ExitCode awaitCatchUp(Console console, LiveTopology topology, LiveSource live)
             throws QueryFault, CredentialsException {
-        long end = System.nanoTime() + timeout.toNanos();
-        int good = 0;
+        long deadline = System.nanoTime() + timeout.toNanos();
+        int consecutiveSuccesses = 0;
         while (true) {
-            ClusterSnapshot now = live.look();
-            ResolvedTopology adopted = topology.adopting(now).topology();
-            CatchUp state = CatchUp.of(adopted, now, servers.of(adopted));
+            ClusterSnapshot snapshot = live.look();
+            ResolvedTopology adopted = topology.adopting(snapshot).topology();
+            CatchUp state = CatchUp.of(adopted, snapshot, servers.resolve(adopted));
             console.waits(StopView.text(state));
-            good = state.complete() ? good + 1 : 0;
-            if (good >= observations || System.nanoTime() > end || !Watcher.pause(BETWEEN_LOOKS)) {
+            consecutiveSuccesses = state.complete() ? consecutiveSuccesses + 1 : 0;
+            if (consecutiveSuccesses >= observations
+                    || System.nanoTime() > deadline
+                    || !Watcher.pause(OBSERVATION_INTERVAL)) {
                 String text = (state.complete() ? "caught up: " : "waiting: ") + StopView.text(state) + "\n";
                 format.print(console, () -> StopView.json(state), screen -> text);
-                return good >= observations ? ExitCode.OK : ExitCode.DIFFERENT;
+                return consecutiveSuccesses >= observations ? ExitCode.OK : ExitCode.DIFFERENT;
             }
         }
     }

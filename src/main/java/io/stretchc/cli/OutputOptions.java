@@ -3,7 +3,7 @@ package io.stretchc.cli;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** Options of commands that write configuration files. */
+/** The options of the commands that write configuration files. */
 final class OutputOptions {
 
     @Option(

@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.DiagnosticReporter;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.Reporter;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.files.Change;
@@ -14,102 +14,117 @@ import io.stretchc.render.UnifiedDiff;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Loads topologies, compiles them, and writes or compares the result. It writes nothing unless all topologies are valid. */
+/**
+ * Compiles topologies, and writes the result or compares it with the output directory. Nothing is written unless all
+ * topologies are valid.
+ */
 record OutputWriter(Console console, OutputOptions options) {
-    /**
-     * The output directory of a topology, and what has to change in it.
-     *
-     * @param listed the files to name one by one
-     */
-    private record Job(Path root, OutputDirectory directory, int files, List<String> listed, List<Change> changes) {}
+    /** How much of a cluster's output directory a command produces. */
+    enum Scope {
+        /** Everything: obsolete files are removed, and the manifest is written. */
+        ALL_FILES,
+        /** Only additional files, which are listed by name; the rest of the directory stays as it is. */
+        SOME_FILES
+    }
 
-    ExitCode write(List<String> topologies, Function<ResolvedTopology, List<ConfigFile>> compiler, boolean whole) {
+    /**
+     * The output directory of a topology, and the changes to make in it.
+     *
+     * @param filesToList the files whose names are printed
+     */
+    private record Job(
+            Path root, OutputDirectory directory, int fileCount, List<String> filesToList, List<Change> changes) {}
+
+    ExitCode write(List<String> topologies, Function<ResolvedTopology, List<ConfigFile>> compiler, Scope scope) {
         List<TopologyLoader.Loaded> loaded = topologies.stream()
                 .map(file -> TopologyLoader.load(console, file, null))
                 .toList();
-        var reporter = new Reporter(options.strict, options.directory);
-        console.err().print(Reporter.render(loaded, Reporter.Format.text, console.messages()));
+        var reporter = new DiagnosticReporter(options.strict, options.directory);
+        console.err().print(DiagnosticReporter.render(loaded, DiagnosticReporter.Format.text, console.messageScreen()));
         if (reporter.fails(loaded)) {
-            console.say(Reporter.view(loaded).summary() + "; nothing was written");
+            console.say(DiagnosticReporter.view(loaded).summary() + "; nothing was written");
             return ExitCode.INVALID;
         }
-        reporter.notCounted(loaded).ifPresent(console::say);
+        reporter.describeExemptWarnings(loaded).ifPresent(console::say);
         console.waits("the configurations are made");
         try {
-            List<Job> jobs = jobs(loaded, compiler, whole);
+            List<Job> jobs = planJobs(loaded, compiler, scope);
             return options.checkOnly ? compare(jobs) : apply(jobs);
         } catch (OutputException e) {
-            say(e.code(), String.valueOf(e.getMessage()));
+            printDiagnostic(e.code(), String.valueOf(e.getMessage()));
             console.say("    fix: " + e.fix());
             return e.code() == Code.FS101 ? ExitCode.INVALID : ExitCode.REFUSED;
         }
     }
 
-    private List<Job> jobs(
-            List<TopologyLoader.Loaded> loaded, Function<ResolvedTopology, List<ConfigFile>> compiler, boolean whole)
+    private List<Job> planJobs(
+            List<TopologyLoader.Loaded> loaded, Function<ResolvedTopology, List<ConfigFile>> compiler, Scope scope)
             throws OutputException {
         var jobs = new ArrayList<Job>();
-        var owners = new TreeMap<String, String>();
+        var sourceByCluster = new TreeMap<String, String>();
         for (TopologyLoader.Loaded file : loaded) {
-            ResolvedTopology topology =
-                    java.util.Objects.requireNonNull(file.checked().topology());
+            ResolvedTopology topology = Objects.requireNonNull(file.checked().topology());
             String cluster = topology.backbone().name();
             String source = file.source().name();
-            String owner = owners.putIfAbsent(cluster, source);
-            if (owner != null) {
+            String otherSource = sourceByCluster.putIfAbsent(cluster, source);
+            if (otherSource != null) {
                 throw OutputException.of(Code.FS102, """
                         The topologies %s and %s both compile into %s.
 
-                        Give their clusters different names.""", owner, source, options.directory.resolve(cluster));
+                        Give their clusters different names.""", otherSource, source, options.directory.resolve(cluster));
             }
-            jobs.add(job(cluster, source, compiler.apply(topology), whole));
+            jobs.add(planJob(cluster, source, compiler.apply(topology), scope));
         }
         return jobs;
     }
 
-    private Job job(String cluster, String source, List<ConfigFile> files, boolean whole) throws OutputException {
+    private Job planJob(String cluster, String source, List<ConfigFile> files, Scope scope) throws OutputException {
         SortedMap<String, String> texts = new TreeMap<>();
         files.forEach(f -> texts.put(f.path().substring(cluster.length() + 1), f.text()));
         @Nullable Path name = Path.of(source).getFileName();
         Path root = options.directory.resolve(cluster);
         var directory = new OutputDirectory(root, String.valueOf(name));
-        List<String> listed = whole
-                ? List.of()
-                : texts.keySet().stream().filter(f -> f.contains("/")).toList();
-        // only a complete compile writes a manifest
-        return new Job(root, directory, texts.size() + (whole ? 1 : 0), listed, directory.changes(texts, whole));
+        boolean isComplete = scope == Scope.ALL_FILES;
+        List<Change> changes = directory.changes(texts, isComplete);
+        if (isComplete) {
+            return new Job(root, directory, texts.size() + 1, List.of(), changes); // one more for the manifest
+        }
+        List<String> inSubdirectories =
+                texts.keySet().stream().filter(path -> path.contains("/")).toList();
+        return new Job(root, directory, texts.size(), inSubdirectories, changes);
     }
 
     private ExitCode compare(List<Job> jobs) {
-        boolean different = false;
-        boolean settings = false;
+        boolean anyFileDiffers = false;
+        boolean settingsDiffer = false;
         for (Job job : jobs) {
-            for (Change c : job.changes()) {
-                different = true;
-                settings |= c.matters();
-                if (c.kind() == Change.Kind.KEEP) {
-                    continue; // stays, so it does not count as a difference
+            for (Change change : job.changes()) {
+                anyFileDiffers = true;
+                settingsDiffer |= change.matters();
+                if (change.kind() == Change.Kind.KEEP) {
+                    continue; // a file that was edited by hand is never removed, so there is no diff
                 }
-                String path = job.root().resolve(c.path()).toString();
-                String before = c.kind() == Change.Kind.ADD ? "" : path;
-                String after = c.kind() == Change.Kind.REMOVE ? "" : path;
-                console.print(UnifiedDiff.of(before, after, c.before(), c.after()));
+                String path = job.root().resolve(change.path()).toString();
+                String before = change.kind() == Change.Kind.ADD ? "" : path;
+                String after = change.kind() == Change.Kind.REMOVE ? "" : path;
+                console.print(UnifiedDiff.of(before, after, change.before(), change.after()));
             }
-            kept(job);
+            warnAboutKeptFiles(job);
         }
-        if (different) {
+        if (anyFileDiffers) {
             console.say(options.directory
-                    + (settings
+                    + (settingsDiffer
                             ? " is out of date"
                             : " has the settings of the topology, but its comments or pages for people are older")
                     + "; `stretchc compile` brings it up to date");
         }
-        return settings ? ExitCode.DIFFERENT : ExitCode.OK;
+        return settingsDiffer ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
     private ExitCode apply(List<Job> jobs) throws OutputException {
@@ -118,28 +133,28 @@ record OutputWriter(Console console, OutputOptions options) {
             long removed = count(job, Change.Kind.REMOVE);
             long written = count(job, Change.Kind.ADD) + count(job, Change.Kind.CHANGE);
             console.println(
-                    job.root() + ": " + job.files() + " files, " + written + " written, " + removed + " removed");
-            job.listed().forEach(f -> console.println(job.root().resolve(f)));
-            kept(job);
+                    job.root() + ": " + job.fileCount() + " files, " + written + " written, " + removed + " removed");
+            job.filesToList().forEach(f -> console.println(job.root().resolve(f)));
+            warnAboutKeptFiles(job);
         }
         return ExitCode.OK;
     }
 
-    private void kept(Job job) {
-        for (Change c : job.changes()) {
-            if (c.kind() == Change.Kind.KEEP) {
-                Path file = job.root().resolve(c.path());
-                say(Code.FS103, file + " no longer belongs here, but was changed by hand; it stays.");
+    private void warnAboutKeptFiles(Job job) {
+        for (Change change : job.changes()) {
+            if (change.kind() == Change.Kind.KEEP) {
+                Path file = job.root().resolve(change.path());
+                printDiagnostic(Code.FS103, file + " no longer belongs here, but was changed by hand; it stays.");
                 console.say("    fix: Remove it, or keep it somewhere else.");
             }
         }
     }
 
-    private void say(Code code, String message) {
+    private void printDiagnostic(Code code, String message) {
         console.say(code.severity() + " " + code + ": " + message);
     }
 
     private static long count(Job job, Change.Kind kind) {
-        return job.changes().stream().filter(c -> c.kind() == kind).count();
+        return job.changes().stream().filter(change -> change.kind() == kind).count();
     }
 }

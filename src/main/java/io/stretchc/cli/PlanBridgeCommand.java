@@ -30,7 +30,7 @@ final class PlanBridgeCommand extends AbstractCommand {
     private @Nullable Technique technique;
 
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Option(
             names = "--lost",

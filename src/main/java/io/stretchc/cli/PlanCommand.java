@@ -87,7 +87,7 @@ final class PlanCommand extends AbstractCommand {
     private @Nullable Technique technique;
 
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Parameters(
             arity = "0..*",
@@ -120,7 +120,7 @@ final class PlanCommand extends AbstractCommand {
     @Option(
             names = "--release",
             paramLabel = "V",
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             description = "Upgrade all servers to this release of nats-server, one at a time.")
     private @Nullable ServerVersion upgradeVersion;
 

@@ -30,7 +30,7 @@ final class PlanConvergeCommand extends AbstractCommand {
     private @Nullable String oldTopology;
 
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Option(
             names = "--restart",

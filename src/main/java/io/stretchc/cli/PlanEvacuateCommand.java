@@ -25,17 +25,17 @@ import picocli.CommandLine.Mixin;
 final class PlanEvacuateCommand extends AbstractCommand {
 
     @Mixin
-    private final ChosenServers servers = new ChosenServers();
+    private final ServerSelection servers = new ServerSelection();
 
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Override
     ExitCode run(Console console) {
-        return options.planMaking(console, servers.file())
+        return options.planMaking(console, servers.topologyFile())
                 .make((topology, input) -> Planner.plan(
                         input,
-                        new Scenario.Evacuate(
-                                servers.of(topology.adopting(input.snapshot()).topology()))));
+                        new Scenario.Evacuate(servers.resolve(
+                                topology.adopting(input.snapshot()).topology()))));
     }
 }

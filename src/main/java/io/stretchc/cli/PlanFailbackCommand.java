@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
         footer = "  stretchc plan failback topologies/stretch.yaml -o plan.yaml")
 final class PlanFailbackCommand extends AbstractCommand {
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Mixin
     private final TopologyArgument topology = new TopologyArgument();

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
         footer = "  stretchc plan home topologies/stretch.yaml -o plan.yaml")
 final class PlanHomeCommand extends AbstractCommand {
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Mixin
     private final TopologyArgument topology = new TopologyArgument();

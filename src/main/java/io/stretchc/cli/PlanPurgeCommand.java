@@ -23,7 +23,7 @@ final class PlanPurgeCommand extends AbstractCommand {
     private @Nullable String oldTopology;
 
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Mixin
     private final TopologyArgument topology = new TopologyArgument();

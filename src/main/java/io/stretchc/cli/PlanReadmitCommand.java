@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         footer = "  stretchc plan readmit us_1 topologies/stretch.yaml -o plan.yaml")
 final class PlanReadmitCommand extends AbstractCommand {
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Option(
             names = "--keep-stores",

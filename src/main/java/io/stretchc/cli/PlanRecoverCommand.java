@@ -38,7 +38,7 @@ final class PlanRecoverCommand extends AbstractCommand {
     private @Nullable Technique technique;
 
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Option(
             names = "--lost",

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
         footer = "  stretchc plan refill topologies/stretch.yaml -o plan.yaml")
 final class PlanRefillCommand extends AbstractCommand {
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Mixin
     private final TopologyArgument topology = new TopologyArgument();

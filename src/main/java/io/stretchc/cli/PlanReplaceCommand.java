@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         })
 final class PlanReplaceCommand extends AbstractCommand {
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Option(
             names = "--by",

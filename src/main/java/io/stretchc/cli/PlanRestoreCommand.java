@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         footer = "  stretchc plan restore --site us topologies/stretch.yaml -o plan.yaml")
 final class PlanRestoreCommand extends AbstractCommand {
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Option(
             names = "--same-names",

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         footer = "  stretchc plan return --site us topologies/stretch.yaml -o plan.yaml")
 final class PlanReturnCommand extends AbstractCommand {
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Option(
             names = "--site",

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         footer = "  stretchc plan upgrade --to 2.15.3 topologies/stretch.yaml -o plan.yaml")
 final class PlanUpgradeCommand extends AbstractCommand {
     @Mixin
-    private final PlanChoices options = new PlanChoices();
+    private final PlanOptions options = new PlanOptions();
 
     @Option(
             names = "--direct",
@@ -32,7 +32,7 @@ final class PlanUpgradeCommand extends AbstractCommand {
             names = "--to",
             paramLabel = "V",
             required = true,
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             description = "The release that all servers run afterwards.")
     private ServerVersion targetVersion;
 

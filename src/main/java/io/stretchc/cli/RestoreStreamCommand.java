@@ -7,6 +7,7 @@ import io.stretchc.backups.store.BackupException;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.nats.CredentialsException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,7 +76,7 @@ final class RestoreStreamCommand extends AbstractCommand {
                         account,
                         streams,
                         tags,
-                        replicas == null ? 0 : replicas,
+                        Objects.requireNonNullElse(replicas, 0),
                         checkOnly,
                         connectionOptions.connection(),
                         readOptionalTopology(console, topologyFile))

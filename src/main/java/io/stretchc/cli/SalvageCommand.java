@@ -56,7 +56,7 @@ final class SalvageCommand extends AbstractCommand {
             names = "--server-version",
             paramLabel = "V",
             required = true,
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             description = "The nats-server release of the cluster; fetched if this machine does not have it.")
     private ServerVersion version;
 

@@ -43,7 +43,7 @@ final class ShowCommand extends AbstractCommand {
     @Option(names = "--summary", description = "Show one line for each step; in text.")
     private boolean summary;
 
-    /** The formats of a plan. */
+    /** The constants are spelled as the user types them. */
     enum Format {
         text,
         markdown,
@@ -60,13 +60,13 @@ final class ShowCommand extends AbstractCommand {
         if (summary && format != Format.text) {
             throw new UsageException("`--summary` can be used only with the format text.");
         }
-        PlanCodec.Reading.Good good = PlanFile.read(planFile, console);
-        PlanView view = new PlanView(good.plan(), good.id(), planFile.equals("-") ? "plan.yaml" : planFile);
+        PlanCodec.Reading.Good reading = PlanFile.read(planFile, console);
+        PlanView view = new PlanView(reading.plan(), reading.id(), planFile.equals("-") ? "plan.yaml" : planFile);
         if (journalFile != null) {
-            view = view.with(JournalFile.states(journalFile, good));
+            view = view.with(JournalFile.states(journalFile, reading));
         }
         if (format == Format.html) {
-            view = PlanFile.topology(view.plan(), planFile, console)
+            view = PlanFile.findTopology(view.plan(), planFile, console)
                     .map(view::from)
                     .orElse(view);
         }
@@ -74,7 +74,6 @@ final class ShowCommand extends AbstractCommand {
         return ExitCode.OK;
     }
 
-    /** Renders the plan in the requested format. */
     static String render(PlanView view, Format format, Screen screen) {
         return switch (format) {
             case text -> TextPlan.render(view, screen);

@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc simulate}: what a cluster survives. */
+/** {@code stretchc simulate}: shows which failures a cluster tolerates. */
 @Command(
         name = "simulate",
         description = {
@@ -82,7 +82,7 @@ final class SimulateCommand extends AbstractCommand {
     @Option(
             names = "--server-version",
             paramLabel = "V",
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             description = "Assume this nats-server release (default: the one that the snapshot or live cluster shows,"
                     + " else the declared one).")
     private @Nullable ServerVersion version;
@@ -102,23 +102,24 @@ final class SimulateCommand extends AbstractCommand {
                             + " file.");
         }
         LiveTopology loaded = LiveTopology.loadFor(version, topologyFile, console);
-        ClusterSnapshot seen = seen(console, loaded);
-        if (seen != null && version == null) {
-            loaded = LiveTopology.loadFor(seen.release().orElse(null), topologyFile, console);
+        ClusterSnapshot snapshot = findSnapshot(console, loaded);
+        if (snapshot != null && version == null) {
+            loaded = LiveTopology.loadFor(snapshot.release().orElse(null), topologyFile, console);
         }
         ResolvedTopology topology =
-                seen == null ? loaded.topology() : loaded.adopting(seen).topology();
+                snapshot == null ? loaded.topology() : loaded.adopting(snapshot).topology();
         int servers = topology.backbone().servers().size();
         if (!Failures.feasible(servers, maxFailures)) {
             throw new UsageException("--failures " + maxFailures + " of " + servers + " servers are more than "
                     + Failures.MOST_SETS + " cases; use a smaller number.");
         }
-        List<Group> groups = seen == null ? Groups.declared(topology) : Groups.observed(seen, topology);
-        var recovery = new ForeseenRecovery(topology, new Plan.Source(topologyFile, loaded.hash()), seen);
+        List<Group> groups = snapshot == null ? Groups.declared(topology) : Groups.observed(snapshot, topology);
+        var recovery = new ForeseenRecovery(topology, new Plan.Source(topologyFile, loaded.hash()), snapshot);
         console.waits("the losses are tried");
-        List<LossCase> losses =
-                explainedLosses.stream().map(names -> loss(topology, names)).toList();
-        SurvivalTable table = SurvivalTable.of(topology, groups, seen != null, losses, maxFailures, recovery::of);
+        List<LossCase> losses = explainedLosses.stream()
+                .map(names -> parseLoss(topology, names))
+                .toList();
+        SurvivalTable table = SurvivalTable.of(topology, groups, snapshot != null, losses, maxFailures, recovery::of);
         console.print(
                 switch (format) {
                     case text -> TextSurvival.render(table, !explainedLosses.isEmpty(), console.screen());
@@ -128,7 +129,8 @@ final class SimulateCommand extends AbstractCommand {
         return ExitCode.OK;
     }
 
-    private @Nullable ClusterSnapshot seen(Console console, LiveTopology topology)
+    /** Reads the snapshot or observes the cluster; null if the simulation uses only the topology. */
+    private @Nullable ClusterSnapshot findSnapshot(Console console, LiveTopology topology)
             throws QueryFault, CredentialsException {
         if (snapshotFile != null) {
             return SnapshotFile.read(snapshotFile, console);
@@ -141,7 +143,7 @@ final class SimulateCommand extends AbstractCommand {
         }
     }
 
-    private LossCase loss(ResolvedTopology topology, String names) {
+    private LossCase parseLoss(ResolvedTopology topology, String names) {
         List<SiteName> allSites =
                 topology.source().sites().stream().map(Site::name).toList();
         List<ServerName> allServers = ServerModel.names(topology.backbone().servers());

@@ -19,19 +19,19 @@ final class SinceOption {
             description = "An earlier snapshot: nothing that it contains may be gone or have gone back.")
     private @Nullable String snapshotFile;
 
-    /** Reads the snapshot; null if none was named. */
+    /** Reads the snapshot, and checks that it is of the topology's cluster; null without {@code --since}. */
     @Nullable
     ClusterSnapshot read(Console console, LiveTopology topology) {
-        ClusterSnapshot before = snapshotFile == null ? null : SnapshotFile.read(snapshotFile, console);
-        if (before != null
-                && !before.cluster().equals(topology.topology().backbone().name())) {
+        ClusterSnapshot snapshot = snapshotFile == null ? null : SnapshotFile.read(snapshotFile, console);
+        if (snapshot != null
+                && !snapshot.cluster().equals(topology.topology().backbone().name())) {
             throw new CommandExitException(
                     ExitCode.INVALID,
-                    "The snapshot of --since is of the cluster " + Messages.of(before.cluster())
+                    "The snapshot of --since is of the cluster " + Messages.of(snapshot.cluster())
                             + ", but the topology is of "
                             + Messages.of(topology.topology().backbone().name())
                             + "; give a snapshot of the same cluster.");
         }
-        return before;
+        return snapshot;
     }
 }

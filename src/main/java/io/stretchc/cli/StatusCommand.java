@@ -22,6 +22,7 @@ import io.stretchc.render.JsonStatus;
 import io.stretchc.render.MetricsStatus;
 import io.stretchc.render.TextStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "  stretchc status topologies/stretch.yaml --format openmetrics > stretchc.prom"
         })
 final class StatusCommand extends AbstractCommand {
-    /** The formats of a status. */
+    /** The constants are spelled as the user types them. */
     enum Format {
         text,
         json,
@@ -88,12 +89,29 @@ final class StatusCommand extends AbstractCommand {
     private final SinceOption since = new SinceOption();
 
     @Mixin
-    private final LookOptions source = new LookOptions();
+    private final ClusterSourceOptions source = new ClusterSourceOptions();
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException, BackupException {
+        checkUsage();
+        SavedStreams backups = backupsDirectory == null ? null : SavedStreams.below(backupsDirectory);
+        String file = source.connectionOptions.chooseTopologyFile(console, topologyFile);
+        return source.compare(console, file, (topology, live) -> {
+            ClusterSnapshot baseline = since.read(console, topology);
+            var context = new StatusContext(console, topology, baseline, source.clusterArguments(file));
+            if (watchSeconds == null) {
+                return printOnce(context, live, backups);
+            }
+            boolean isRedrawn = console.terminal().out() && format == Format.text;
+            new Watcher(console, isRedrawn ? Watcher.Mode.REDRAW : Watcher.Mode.APPEND_CHANGES, Watcher::pause)
+                    .run(() -> observeAndRender(context, live), Duration.ofSeconds(watchSeconds));
+            return ExitCode.OK;
+        });
+    }
+
+    private void checkUsage() {
         OptionChecks.requireInRange("--watch", watchSeconds, 1, 3600);
-        if (watchSeconds != null && !source.live()) {
+        if (watchSeconds != null && !source.isLive()) {
             throw new UsageException(
                     "--watch and --snapshot cannot be used together: one observes a live cluster, the other reads a"
                             + " file.");
@@ -106,72 +124,66 @@ final class StatusCommand extends AbstractCommand {
             throw new UsageException(
                     "--backups needs --format openmetrics: only the metrics tell how old backups are.");
         }
-        SavedStreams saved = backupsDirectory == null ? null : SavedStreams.below(backupsDirectory);
-        String file = source.connectionOptions.chooseTopologyFile(console, topologyFile);
-        return source.compare(console, file, (topology, live) -> {
-            ClusterSnapshot before = since.read(console, topology);
-            var view = new View(console, topology, before, source.typed(file));
-            if (watchSeconds == null) {
-                return once(view, live, saved);
-            }
-            new Watcher(console, console.terminal().out() && format == Format.text, Watcher::pause)
-                    .run(() -> block(view, live), Duration.ofSeconds(watchSeconds));
-            return ExitCode.OK;
-        });
     }
 
-    private ExitCode once(View view, LiveSource live, @Nullable SavedStreams saved)
+    private ExitCode printOnce(StatusContext context, LiveSource live, @Nullable SavedStreams backups)
             throws QueryFault, CredentialsException {
-        Console console = view.console();
-        Survey survey = source.survey(console, view.topology(), live);
-        ClusterSnapshot seen = survey.snapshot();
-        LiveTopology there = view.topology().adopting(seen);
-        if (LookOptions.refuses(console, there.census(seen))) {
+        Console console = context.console();
+        Survey survey = source.survey(console, context.topology(), live);
+        ClusterSnapshot snapshot = survey.snapshot();
+        LiveTopology current = context.topology().adopting(snapshot);
+        if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
             return ExitCode.REFUSED;
         }
-        ClusterStatus status = view.status(survey);
-        ReplacementResolver.of(view.topology().topology(), seen).notes().forEach(console::say);
-        console.print(
-                format == Format.openmetrics
-                        ? MetricsStatus.render(
-                                status,
-                                Reserve.of(there.topology(), seen),
-                                saved == null
-                                        ? new TreeMap<>()
-                                        : saved.upTo(seen, console.clock().now()),
-                                source.live() ? console.clock().now() : null)
-                        : render(console, status));
+        ClusterStatus status = context.status(survey);
+        ReplacementResolver.of(context.topology().topology(), snapshot).notes().forEach(console::say);
+        if (format == Format.openmetrics) {
+            Instant now = console.clock().now();
+            console.print(MetricsStatus.render(
+                    status,
+                    Reserve.of(current.topology(), snapshot),
+                    backups == null ? new TreeMap<>() : backups.upTo(snapshot, now),
+                    source.isLive() ? now : null));
+        } else {
+            console.print(render(console, status));
+        }
         return usesExitCode && status.state() != ClusterState.HEALTHY ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
-    private String block(View view, LiveSource live) {
+    /** Observes once for {@code --watch}. A failure becomes part of the output, and the watch continues. */
+    private String observeAndRender(StatusContext context, LiveSource live) {
         try {
             Survey survey = live.survey();
-            ClusterSnapshot seen = survey.snapshot();
-            Census census = view.topology().adopting(seen).census(seen);
+            ClusterSnapshot snapshot = survey.snapshot();
+            Census census = context.topology().adopting(snapshot).census(snapshot);
             return census.twoClusters()
-                    ? nothing("refused", String.join(" ", CensusText.of(census)))
-                    : render(view.console(), view.status(survey));
+                    ? renderFailure("refused", String.join(" ", CensusText.of(census)))
+                    : render(context.console(), context.status(survey));
         } catch (QueryFault | CredentialsException e) {
-            return nothing("out of reach", e.getMessage());
+            return renderFailure("out of reach", e.getMessage());
         }
     }
 
-    /** What one look after the other is compared with. */
-    private record View(
+    /**
+     * What every observation is compared with.
+     *
+     * @param baseline the snapshot of {@code --since}
+     * @param clusterArguments the arguments for suggested commands to the same cluster
+     */
+    private record StatusContext(
             Console console,
             LiveTopology topology,
-            @Nullable ClusterSnapshot before,
-            String typed) {
+            @Nullable ClusterSnapshot baseline,
+            String clusterArguments) {
         ClusterStatus status(Survey survey) {
-            ClusterSnapshot seen = survey.snapshot();
-            var next = RecommendationPresenter.next(console, topology, seen, typed);
-            return StatusReader.read(topology.adopting(seen).topology(), survey, before, typed, next);
+            ClusterSnapshot snapshot = survey.snapshot();
+            var next = RecommendationPresenter.next(console, topology, snapshot, clusterArguments);
+            return StatusReader.read(topology.adopting(snapshot).topology(), survey, baseline, clusterArguments, next);
         }
     }
 
-    private String nothing(String state, String why) {
-        return format == Format.json ? JsonStatus.nothing(state, why) : state + ": " + why + "\n";
+    private String renderFailure(String state, String reason) {
+        return format == Format.json ? JsonStatus.nothing(state, reason) : state + ": " + reason + "\n";
     }
 
     private String render(Console console, ClusterStatus status) {

@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.DiagnosticReporter;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.Reporter;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ final class ValidateCommand extends AbstractCommand {
     private List<String> topologyFiles = List.of();
 
     @Option(names = "--format", paramLabel = "F", description = "text, json, sarif or github.")
-    private Reporter.Format format = Reporter.Format.text;
+    private DiagnosticReporter.Format format = DiagnosticReporter.Format.text;
 
     @Option(names = "--strict", description = "Fail on warnings, too.")
     private boolean strict;
@@ -43,7 +43,7 @@ final class ValidateCommand extends AbstractCommand {
     @Option(
             names = "--server-version",
             paramLabel = "V",
-            converter = VersionOption.class,
+            converter = VersionConverter.class,
             description = "Check for this nats-server version instead of the declared one.")
     private @Nullable ServerVersion version;
 
@@ -52,10 +52,10 @@ final class ValidateCommand extends AbstractCommand {
         List<TopologyLoader.Loaded> loaded = topologyFiles.stream()
                 .map(f -> TopologyLoader.load(console, f, version))
                 .toList();
-        var reporter = new Reporter(strict, configDirectory);
-        console.print(Reporter.render(loaded, format, console.screen()));
-        console.say(Reporter.view(loaded).summary());
-        reporter.notCounted(loaded).ifPresent(console::say);
+        var reporter = new DiagnosticReporter(strict, configDirectory);
+        console.print(DiagnosticReporter.render(loaded, format, console.screen()));
+        console.say(DiagnosticReporter.view(loaded).summary());
+        reporter.describeExemptWarnings(loaded).ifPresent(console::say);
         return reporter.fails(loaded) ? ExitCode.INVALID : ExitCode.OK;
     }
 }

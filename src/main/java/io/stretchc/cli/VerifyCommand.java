@@ -38,10 +38,10 @@ import picocli.CommandLine.Parameters;
             "  stretchc verify topologies/stretch.yaml --snapshot snapshot.json --format json"
         })
 final class VerifyCommand extends AbstractCommand {
-    /** The number of observations in which a short disturbance can pass. */
-    private static final int LOOKS = 4;
+    /** How often the cluster is observed at most, so that a transient violation can pass. */
+    private static final int MAX_OBSERVATIONS = 4;
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration OBSERVATION_INTERVAL = Duration.ofSeconds(1);
 
     @Parameters(
             index = "0",
@@ -68,46 +68,58 @@ final class VerifyCommand extends AbstractCommand {
     private ViewFormat format = ViewFormat.text;
 
     @Mixin
-    private final LookOptions source = new LookOptions();
+    private final ClusterSourceOptions source = new ClusterSourceOptions();
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
         String file = source.connectionOptions.chooseTopologyFile(console, topologyFile);
-        return source.compare(console, file, (topology, live) -> verify(console, topology, live, source.typed(file)));
+        return source.compare(
+                console, file, (topology, live) -> verify(console, topology, live, source.clusterArguments(file)));
     }
 
-    private ExitCode verify(Console console, LiveTopology topology, LiveSource live, String typed)
+    private ExitCode verify(Console console, LiveTopology declared, LiveSource live, String clusterArguments)
             throws QueryFault, CredentialsException {
-        ClusterSnapshot before = since.read(console, topology);
-        ClusterSnapshot now = source.survey(console, topology, live).snapshot();
-        Configurations running = RunningSettings.of(topology, now, configFiles, console);
-        ClusterSnapshot earlier = null;
-        for (int looks = 1; ; looks++) {
-            LiveTopology there = topology.adopting(now);
-            if (LookOptions.refuses(console, there.census(now))) {
+        ClusterSnapshot baseline = since.read(console, declared);
+        ClusterSnapshot snapshot = source.survey(console, declared, live).snapshot();
+        Configurations configurations = RunningSettings.of(declared, snapshot, configFiles, console);
+        ClusterSnapshot previous = null;
+        for (int observations = 1; ; observations++) {
+            LiveTopology current = declared.adopting(snapshot);
+            if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
                 return ExitCode.REFUSED;
             }
-            List<Finding> findings =
-                    Invariants.judge(new CheckContext(there.topology(), now, earlier, before, running));
-            if (!source.live() || looks == LOOKS || !worthALook(findings) || !Watcher.pause(BETWEEN_LOOKS)) {
-                ReplacementResolver.of(topology.topology(), now).notes().forEach(console::say);
-                var view = VerifyView.of(topology.topology(), findings);
-                format.print(console, view::json, view::text);
-                if (format == ViewFormat.text) {
-                    there.evacuation(now, typed).ifPresent(console::say);
-                    if (source.live() && Invariants.needPlan(there.topology(), now)) {
-                        console.say("Next: stretchc status " + typed);
-                    }
-                }
-                boolean broken = view.count(Verdict.BROKEN) > 0 || (strict && view.count(Verdict.UNKNOWN) > 0);
-                return broken ? ExitCode.DIFFERENT : ExitCode.OK;
+            List<Finding> findings = Invariants.judge(
+                    new CheckContext(current.topology(), snapshot, previous, baseline, configurations));
+            boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
+            if (!shouldRetry || !Watcher.pause(OBSERVATION_INTERVAL)) {
+                return report(console, declared, snapshot, findings, clusterArguments);
             }
-            earlier = now;
-            now = live.survey().snapshot();
+            previous = snapshot;
+            snapshot = live.survey().snapshot();
         }
     }
 
-    private static boolean worthALook(List<Finding> findings) {
+    private ExitCode report(
+            Console console,
+            LiveTopology declared,
+            ClusterSnapshot snapshot,
+            List<Finding> findings,
+            String clusterArguments) {
+        ReplacementResolver.of(declared.topology(), snapshot).notes().forEach(console::say);
+        var view = VerifyView.of(declared.topology(), findings);
+        format.print(console, view::json, view::text);
+        if (format == ViewFormat.text) {
+            LiveTopology current = declared.adopting(snapshot);
+            current.findFailbackAdvice(snapshot, clusterArguments).ifPresent(console::say);
+            if (source.isLive() && Invariants.needPlan(current.topology(), snapshot)) {
+                console.say("Next: stretchc status " + clusterArguments);
+            }
+        }
+        boolean fails = view.count(Verdict.BROKEN) > 0 || (strict && view.count(Verdict.UNKNOWN) > 0);
+        return fails ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    private static boolean hasTransientViolation(List<Finding> findings) {
         return findings.stream()
                 .anyMatch(f -> f.verdict() != Verdict.HOLDS && f.invariant().moving());
     }

@@ -5,35 +5,40 @@ import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Shows something repeatedly. On a terminal each block replaces the one before; elsewhere a block follows only when it differs, so that a file holds the changes.
- */
+/** Prints a changing text repeatedly, for {@code status --watch}. */
 final class Watcher {
     /** Moves the cursor to the upper left corner. */
-    private static final String HOME = "\u001b[H";
+    private static final String CURSOR_HOME = "\u001b[H";
 
     private static final String CLEAR_LINE = "\u001b[K";
     private static final String CLEAR_BELOW = "\u001b[J";
     private static final String CLEAR_ALL = "\u001b[2J";
 
+    enum Mode {
+        /** Each text replaces the previous one on the screen. For terminals. */
+        REDRAW,
+        /** A text is printed only if it differs from the previous one. For files and pipes. */
+        APPEND_CHANGES
+    }
+
     private final Console console;
-    private final boolean terminal;
+    private final Mode mode;
     private final Predicate<Duration> pause;
-    private String shown = "";
-    private boolean first = true;
+    private String previousText = "";
+    private boolean isFirst = true;
 
     /**
-     * Creates a watch.
+     * Creates a watcher.
      *
-     * @param pause waits between two observations, and returns whether to go on
+     * @param pause waits between two observations, and returns whether to continue
      */
-    Watcher(Console console, boolean terminal, Predicate<Duration> pause) {
+    Watcher(Console console, Mode mode, Predicate<Duration> pause) {
         this.console = console;
-        this.terminal = terminal;
+        this.mode = mode;
         this.pause = pause;
     }
 
-    /** Waits; returns false when the thread was interrupted, so that a watch ends. An interrupt of the terminal ends the process. */
+    /** Sleeps, and returns false if the thread was interrupted. Ctrl-C does not get here: it ends the process. */
     static boolean pause(Duration interval) {
         try {
             Thread.sleep(interval.toMillis());
@@ -44,26 +49,22 @@ final class Watcher {
         }
     }
 
-    /**
-     * Shows blocks until the pause ends the watch.
-     *
-     * @param look the current content, or why there is nothing to show
-     */
-    void run(Supplier<String> look, Duration interval) {
+    /** Prints the supplied text until the pause ends the watch. */
+    void run(Supplier<String> content, Duration interval) {
         do {
-            show(look.get());
+            show(content.get());
         } while (pause.test(interval));
     }
 
-    private void show(String block) {
-        if (terminal) {
-            String text = block.replace("\n", CLEAR_LINE + "\n");
-            console.print((first ? CLEAR_ALL : "") + HOME + text + CLEAR_BELOW);
-        } else if (!block.equals(shown)) {
-            console.print((first ? "" : "\n") + block);
+    private void show(String content) {
+        if (mode == Mode.REDRAW) {
+            String text = content.replace("\n", CLEAR_LINE + "\n");
+            console.print((isFirst ? CLEAR_ALL : "") + CURSOR_HOME + text + CLEAR_BELOW);
+        } else if (!content.equals(previousText)) {
+            console.print((isFirst ? "" : "\n") + content);
         }
         console.out().flush();
-        shown = block;
-        first = false;
+        previousText = content;
+        isFirst = false;
     }
 }

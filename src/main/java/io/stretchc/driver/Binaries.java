@@ -6,6 +6,6 @@ import java.nio.file.Path;
 
 /** Finds nats-server binaries on this machine, or fetches them. */
 public interface Binaries {
-    /** The binary of this release. */
+    /** Returns the path of the executable for a version. */
     Path of(ServerVersion version) throws LocalServerException;
 }

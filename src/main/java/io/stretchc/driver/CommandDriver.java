@@ -26,48 +26,55 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the topology's own commands. They go to the operating system as argument lists, without a shell, so that a name can never become a second command. What the topology has no command for, a person does.
+ * Controls servers with the commands that the topology declares under {@code lifecycle}. A command is run as an
+ * argument list, without a shell, so that a name can never inject a second command. Actions without a command are left
+ * to the operator.
  *
- * @param cluster the servers of the topology, and those that leave
- * @param former the configurations of the servers that leave, which the compiled files no longer have
- * @param version the release that the cluster runs, and that new servers get
- * @param out the directory of the configurations
- * @param run when a plan is applied, and which: a part of the names of copies
- * @param programs the directories of programs, as in the variable PATH
- * @param person the driver for actions without a command
- * @param emptyStores asked before a start that needs an empty store, if no command sets the store aside
+ * @param cluster the servers of the topology, and those that the plan removes
+ * @param formerConfigurations the configuration texts of the servers that the plan removes, which are no longer compiled
+ * @param version the version that the cluster runs, and that new servers get
+ * @param configDirectory the directory of the compiled configurations
+ * @param runName the value of {@code {run}}: the time of this apply and the id of its plan
+ * @param searchPath the value of the variable PATH
+ * @param manualDriver the driver for actions without a command
+ * @param emptyStores asked before a start that needs an empty store, if there is no {@code set_aside} command
  */
 public record CommandDriver(
         Lifecycle lifecycle,
         ClusterModel cluster,
-        Map<ServerName, String> former,
+        Map<ServerName, String> formerConfigurations,
         ServerVersion version,
-        Path out,
-        String run,
-        String programs,
-        Driver person,
+        Path configDirectory,
+        String runName,
+        String searchPath,
+        Driver manualDriver,
         EmptyStoreConfirmation emptyStores)
         implements Driver {
-    private static final Duration TIME_LIMIT = Duration.ofMinutes(10);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(10);
 
     /** A store can have terabytes. */
-    private static final Duration COPY_TIME_LIMIT = Duration.ofHours(12);
+    private static final Duration COPY_TIMEOUT = Duration.ofHours(12);
 
-    private static final Pattern PLACE = Pattern.compile("\\{(server|site|host|store|run|version|config)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(server|site|host|store|run|version|config)}");
+    /** A command of the {@code lifecycle}, with its placeholders. The template is empty if the topology omits the key. */
+    private record LifecycleCommand(String key, List<String> template) {
+        boolean isDeclared() {
+            return !template.isEmpty();
+        }
+    }
 
     @Override
     public boolean copies() {
@@ -77,16 +84,16 @@ public record CommandDriver(
     @Override
     public Outcome start(StartServer action) {
         if (!needsEmptyStoreConfirmation(action)) {
-            return carryOut(action, () -> person.start(action));
+            return execute(action, () -> manualDriver.start(action));
         }
-        ServerModel model = model(action.server(), action.role()).orElseThrow();
+        ServerModel model = findServer(action.server(), action.role()).orElseThrow();
         if (!emptyStores.confirms(action, model)) {
             return new Outcome.Failed(Messages.text("""
                     `%s` was not started: nobody has confirmed that its store `%s` on `%s` is empty. Rename the store if
                     it has any files, and give `--stores-empty`.""", model.name(), model.storeDir(), model.host()));
         }
         return withRemark(
-                carryOut(action, () -> person.start(action)),
+                execute(action, () -> manualDriver.start(action)),
                 "stretchc has not checked the store; the operator confirmed that it is empty.");
     }
 
@@ -94,7 +101,7 @@ public record CommandDriver(
     public boolean needsEmptyStoreConfirmation(Action action) {
         return action.needsEmptyStore()
                 && lifecycle.setAside().isEmpty()
-                && byPerson(action).isEmpty();
+                && findManualReason(action).isEmpty();
     }
 
     private static Outcome withRemark(Outcome outcome, String remark) {
@@ -103,42 +110,51 @@ public record CommandDriver(
 
     @Override
     public Outcome stop(StopServer action) {
-        Outcome stopped = carryOut(action, () -> person.stop(action));
-        String text = former.get(action.server());
+        Outcome stopped = execute(action, () -> manualDriver.stop(action));
+        String text = formerConfigurations.get(action.server());
         if (stopped instanceof Outcome.Acted && text != null) {
-            model(action.server(), action.role()).ifPresent(m -> ServerFile.remove(file(m), text));
+            findServer(action.server(), action.role()).ifPresent(m -> ServerFile.deleteIfUnedited(configFile(m), text));
         }
         return stopped;
     }
 
     @Override
-    public Outcome restart(RestartServer action, boolean answers) {
-        return carryOut(action, () -> person.restart(action, answers));
+    public Outcome restart(RestartServer action, boolean isReachable) {
+        return execute(action, () -> manualDriver.restart(action, isReachable));
     }
 
     @Override
-    public Outcome upgrade(UpgradeServer action, boolean answers) {
-        return carryOut(action, () -> person.upgrade(action, answers), file -> ServerFile.guard(file, action));
+    public Outcome upgrade(UpgradeServer action, boolean isReachable) {
+        return execute(
+                action,
+                () -> manualDriver.upgrade(action, isReachable),
+                file -> ServerFile.addFeatureFlag(file, action));
     }
 
-    /** Changes the compiled file; the command brings it to the server and makes the server read it. */
+    /**
+     * Changes the tags in the compiled file. The {@code reload} command then deploys the file and reloads the server.
+     */
     @Override
     public Outcome retag(RetagServer action) {
-        return carryOut(action, () -> person.retag(action), file -> tagged(file, action.server(), action.tags()));
+        return execute(
+                action, () -> manualDriver.retag(action), file -> writeTags(file, action.server(), action.tags()));
     }
 
     @Override
-    public Outcome configure(ConfigureServer action, boolean answers) {
-        return carryOut(
-                action, () -> person.configure(action, answers), file -> tagged(file, action.server(), action.tags()));
+    public Outcome configure(ConfigureServer action, boolean isReachable) {
+        return execute(
+                action,
+                () -> manualDriver.configure(action, isReachable),
+                file -> writeTags(file, action.server(), action.tags()));
     }
 
-    private Outcome tagged(Path file, ServerName server, List<String> tags) {
-        Optional.ofNullable(former.get(server)).ifPresent(text -> ServerFile.keep(file, text));
+    private Outcome writeTags(Path file, ServerName server, List<String> tags) {
+        Optional.ofNullable(formerConfigurations.get(server))
+                .ifPresent(text -> ServerFile.recreateIfMissing(file, text));
         return ServerFile.retag(file, server, tags);
     }
 
-    /** The command has reloaded the server already. */
+    /** Does nothing, since the {@code reload} command ran as part of {@link #retag} or {@link #configure}. */
     @Override
     public Outcome reload(ServerName server) {
         return new Outcome.Acted("The server was reloaded.");
@@ -146,189 +162,203 @@ public record CommandDriver(
 
     @Override
     public boolean revert(ServerName server) {
-        return !lifecycle.revert().isEmpty()
-                && model(server, Role.SERVER)
-                        .filter(m -> run(lifecycle.revert(), m, version, TIME_LIMIT) instanceof Outcome.Acted)
-                        .isPresent();
+        var command = new LifecycleCommand("revert", lifecycle.revert());
+        Optional<ServerModel> model = findServer(server, Role.SERVER);
+        return command.isDeclared()
+                && model.isPresent()
+                && runCommand(command, model.get(), version, COMMAND_TIMEOUT) instanceof Outcome.Acted;
     }
 
     @Override
     public Outcome copy(ServerName server) {
         return withRemark(
-                carryOut(new CopyStores(List.of(server)), () -> person.copy(server)),
+                execute(new CopyStores(List.of(server)), () -> manualDriver.copy(server)),
                 "stretchc has not checked the copy; it relies on the exit code of the command.");
     }
 
-    /** What a person has to do, and what would fail: a command that is not there, or a configuration that was not compiled. */
+    /** Predicts a manual step, or a failure because a program or a compiled configuration is missing. */
     @Override
     public Optional<Outcome> foreseen(Action action) {
         if (!action.copies().isEmpty() && !copies()) {
-            return Optional.empty(); // the approval asks for copies that people make
+            return Optional.empty(); // the approval asks the operator about manual copies
         }
-        Optional<String> reason = byPerson(action);
+        Optional<String> reason = findManualReason(action);
         if (reason.isPresent()) {
             return Optional.of(new Outcome.ByPerson(reason.get()));
         }
-        ServerModel model = model(server(action), action.role()).orElseThrow();
-        Optional<Outcome> missing = commands(action).values().stream()
-                .map(command -> words(command, model, version).get(0))
-                .filter(program -> !executable(program))
-                .findFirst()
-                .map(program -> new Outcome.Failed(missing(program)));
-        if (missing.isPresent()) {
-            return missing;
+        ServerModel model = findServer(serverOf(action), action.role()).orElseThrow();
+        List<LifecycleCommand> commands = commandsFor(action);
+        for (LifecycleCommand command : commands) {
+            String program = substitute(command.template(), model, version).get(0);
+            if (!isExecutable(program)) {
+                return Optional.of(new Outcome.Failed(describeMissingProgram(program)));
+            }
         }
-        boolean reads = action.retags() != null
-                || commands(action).values().stream().flatMap(List::stream).anyMatch(w -> w.contains("{config}"));
-        return reads && !former.containsKey(model.name()) && !Files.isRegularFile(file(model))
-                ? Optional.of(ServerFile.missing(file(model)))
-                : Optional.empty();
+        boolean needsFile = action.retags() != null
+                || commands.stream()
+                        .flatMap(command -> command.template().stream())
+                        .anyMatch(word -> word.contains("{config}"));
+        boolean hasFile = formerConfigurations.containsKey(model.name()) || Files.isRegularFile(configFile(model));
+        return needsFile && !hasFile ? Optional.of(ServerFile.missingFailure(configFile(model))) : Optional.empty();
     }
 
-    /** The commands that do it, by their keys and in the order in which one step runs them. */
-    private Map<String, List<String>> commands(Action action) {
-        var all = new LinkedHashMap<String, List<String>>();
-        boolean away = action.restarts() != null;
-        boolean joins = action.starts() != null
-                && action.role() != null
-                && !action.role().votesOnly() // one that only votes starts with what its host has, without delay
-                && !lifecycle.install().isEmpty();
-        if (action.installs() != null || joins) {
-            all.put("install", lifecycle.install());
+    /** Returns the commands that an action needs, in the order in which they run, whether or not they are declared. */
+    private List<LifecycleCommand> commandsFor(Action action) {
+        boolean restarts = action.restarts() != null;
+        boolean starts = action.starts() != null;
+        boolean changesFile = action.retags() != null;
+        // A standby that only votes starts with the binary that its host has, so that a failover is not delayed.
+        boolean startsDataServer =
+                starts && action.role() != null && !action.role().votesOnly();
+
+        var commands = new ArrayList<LifecycleCommand>();
+        if (action.installs() != null
+                || (startsDataServer && !lifecycle.install().isEmpty())) {
+            commands.add(new LifecycleCommand("install", lifecycle.install()));
         }
-        if (away && (action.retags() != null || action.is(SPARES_OLDER_SERVERS))) {
-            all.put("deploy", lifecycle.deploy());
+        if (restarts && (changesFile || action.is(SPARES_OLDER_SERVERS))) {
+            commands.add(new LifecycleCommand("deploy", lifecycle.deploy()));
         }
-        if (away || action.stops() != null) {
-            all.put("stop", lifecycle.stop());
+        if (restarts || action.stops() != null) {
+            commands.add(new LifecycleCommand("stop", lifecycle.stop()));
         }
         if (action.needsEmptyStore() && !lifecycle.setAside().isEmpty()) {
-            all.put("set_aside", lifecycle.setAside());
+            commands.add(new LifecycleCommand("set_aside", lifecycle.setAside()));
         }
-        if (away || action.starts() != null) {
-            all.put("start", lifecycle.start());
+        if (restarts || starts) {
+            commands.add(new LifecycleCommand("start", lifecycle.start()));
         }
-        if (!away && action.retags() != null) {
-            all.put("reload", lifecycle.reload());
+        if (changesFile && !restarts) {
+            commands.add(new LifecycleCommand("reload", lifecycle.reload()));
         }
         if (!action.copies().isEmpty()) {
-            all.put("copy", lifecycle.copy());
+            commands.add(new LifecycleCommand("copy", lifecycle.copy()));
         }
-        return all;
+        return commands;
     }
 
-    /** The reason why a person has to do it; empty if the commands can. */
-    private Optional<String> byPerson(Action action) {
-        List<String> lacking = commands(action).entrySet().stream()
-                .filter(e -> e.getValue().isEmpty())
-                .map(e -> "`lifecycle." + e.getKey() + "`")
+    /** Explains why the operator has to carry out an action; empty if the commands can. */
+    private Optional<String> findManualReason(Action action) {
+        List<String> missingKeys = commandsFor(action).stream()
+                .filter(command -> !command.isDeclared())
+                .map(command -> "`lifecycle." + command.key() + "`")
                 .toList();
-        if (!lacking.isEmpty()) {
-            return Optional.of("the topology has no " + String.join(" and no ", lacking));
+        if (!missingKeys.isEmpty()) {
+            return Optional.of("the topology has no " + String.join(" and no ", missingKeys));
         }
-        Optional<ServerModel> model = model(server(action), action.role());
+        Optional<ServerModel> model = findServer(serverOf(action), action.role());
         if (model.isEmpty()) {
             return Optional.of(Messages.text("""
                     the topology does not have `%s`, and so not its host; a plan that is made with `--from OLD` takes it from the
-                    topology before""", server(action)));
+                    topology before""", serverOf(action)));
         }
-        return lifecycle.onePerHost() && model.get().role() != Role.SERVER && cluster.besideAnother(model.get())
+        boolean isStandbyOnSharedHost = model.get().role() != Role.SERVER && cluster.besideAnother(model.get());
+        return lifecycle.onePerHost() && isStandbyOnSharedHost
                 ? Optional.of("the commands of `lifecycle` do not say which server of a host they mean; add `{server}`")
                 : Optional.empty();
     }
 
-    private static ServerName server(Action action) {
+    private static ServerName serverOf(Action action) {
         return Objects.requireNonNullElseGet(
                 action.server(), () -> action.copies().get(0));
     }
 
-    private Outcome carryOut(Action action, Supplier<Outcome> byPerson) {
-        return carryOut(action, byPerson, file -> new Outcome.Acted(""));
+    private Outcome execute(Action action, Supplier<Outcome> manualFallback) {
+        return execute(action, manualFallback, file -> new Outcome.Acted(""));
     }
 
     /**
-     * Runs the commands of an action, until one fails.
+     * Runs the commands of an action until one fails.
      *
-     * @param change the change of the compiled file before
+     * @param manualFallback is used instead if the commands cannot carry out the action
+     * @param fileChange edits the compiled configuration before the first command
      */
-    private Outcome carryOut(Action action, Supplier<Outcome> byPerson, Function<Path, Outcome> change) {
-        if (byPerson(action).isPresent()) {
-            return byPerson.get();
+    private Outcome execute(Action action, Supplier<Outcome> manualFallback, Function<Path, Outcome> fileChange) {
+        if (findManualReason(action).isPresent()) {
+            return manualFallback.get();
         }
-        ServerModel model = model(server(action), action.role()).orElseThrow();
-        Outcome last = change.apply(file(model));
-        Duration limit = action.copies().isEmpty() ? TIME_LIMIT : COPY_TIME_LIMIT;
-        var done = new ArrayList<String>();
-        Iterator<List<String>> commands = commands(action).values().iterator();
-        while (last instanceof Outcome.Acted acted && commands.hasNext()) {
-            done.add(acted.what());
-            last = run(commands.next(), model, Objects.requireNonNullElse(action.installs(), version), limit);
+        ServerModel model = findServer(serverOf(action), action.role()).orElseThrow();
+        Outcome fileOutcome = fileChange.apply(configFile(model));
+        if (!(fileOutcome instanceof Outcome.Acted fileChanged)) {
+            return fileOutcome;
         }
-        if (!(last instanceof Outcome.Acted acted)) {
-            return last;
+        ServerVersion targetVersion = Objects.requireNonNullElse(action.installs(), version);
+        Duration timeout = action.copies().isEmpty() ? COMMAND_TIMEOUT : COPY_TIMEOUT;
+        var commandLines = new ArrayList<String>();
+        for (LifecycleCommand command : commandsFor(action)) {
+            Outcome outcome = runCommand(command, model, targetVersion, timeout);
+            if (!(outcome instanceof Outcome.Acted acted)) {
+                return outcome;
+            }
+            commandLines.add(acted.what());
         }
-        done.add(acted.what());
-        String changed = done.remove(0);
-        String ran = "ran: " + String.join("; ", done);
-        return new Outcome.Acted(changed.isEmpty() ? ran : changed + " " + ran + ".");
+        String summary = "ran: " + String.join("; ", commandLines);
+        return new Outcome.Acted(fileChanged.what().isEmpty() ? summary : fileChanged.what() + " " + summary + ".");
     }
 
-    private Path file(ServerModel model) {
-        return out.resolve(cluster.directory()).resolve(model.file());
+    private Path configFile(ServerModel model) {
+        return configDirectory.resolve(cluster.directory()).resolve(model.file());
     }
 
-    private Optional<ServerModel> model(ServerName name, @Nullable Role role) {
+    /** Finds a server by name. A stand-in has the name of its original, so the one with the given role is preferred. */
+    private Optional<ServerModel> findServer(ServerName name, @Nullable Role role) {
         Role wanted = Objects.requireNonNullElse(role, Role.SERVER);
         return cluster.all().filter(m -> m.name().equals(name)).min(Comparator.comparing(m -> m.role() != wanted));
     }
 
-    private boolean executable(String program) {
+    private boolean isExecutable(String program) {
         if (program.contains("/") || program.contains(File.separator)) {
             return Files.isExecutable(Path.of(program));
         }
-        return Stream.of(programs.split(File.pathSeparator, -1))
+        return Stream.of(searchPath.split(File.pathSeparator, -1))
                 .flatMap(d -> Stream.of(Path.of(d, program), Path.of(d, program + ".exe")))
                 .anyMatch(Files::isExecutable);
     }
 
-    private static String missing(String program) {
+    private static String describeMissingProgram(String program) {
         return "The command " + Messages.of(program)
                 + " of `lifecycle` cannot be run. Check that it exists and is executable.";
     }
 
-    /** The words of a command with the values of a server. What fills a place is not searched for places again. */
-    private List<String> words(List<String> template, ServerModel model, ServerVersion release) {
+    /** Substitutes the placeholders of a command in one pass, so that a value is never expanded again. */
+    private List<String> substitute(List<String> template, ServerModel model, ServerVersion targetVersion) {
+        Function<MatchResult, String> replacer =
+                match -> Matcher.quoteReplacement(placeholderValue(match.group(1), model, targetVersion));
         return template.stream()
-                .map(word -> PLACE.matcher(word)
-                        .replaceAll(place -> Matcher.quoteReplacement(
-                                switch (place.group(1)) {
-                                    case "server" -> model.name().text();
-                                    case "site" -> String.valueOf(model.site());
-                                    case "host" -> model.host();
-                                    case "store" -> model.storeDir();
-                                    case "run" -> run;
-                                    case "version" -> release.toString();
-                                    default -> file(model).toString();
-                                })))
+                .map(word -> PLACEHOLDER.matcher(word).replaceAll(replacer))
                 .toList();
     }
 
-    /** Runs a command to its end; what was done is the command. */
-    private Outcome run(List<String> template, ServerModel model, ServerVersion release, Duration limit) {
-        List<String> words = words(template, model, release);
+    private String placeholderValue(String name, ServerModel model, ServerVersion targetVersion) {
+        return switch (name) {
+            case "server" -> model.name().text();
+            case "site" -> String.valueOf(model.site());
+            case "host" -> model.host();
+            case "store" -> model.storeDir();
+            case "run" -> runName;
+            case "version" -> targetVersion.toString();
+            case "config" -> configFile(model).toString();
+            default -> throw new IllegalArgumentException(name);
+        };
+    }
+
+    /** Runs one command. On success, the text of the outcome is the command line with secrets hidden. */
+    private Outcome runCommand(
+            LifecycleCommand lifecycleCommand, ServerModel model, ServerVersion targetVersion, Duration timeout) {
+        List<String> words = substitute(lifecycleCommand.template(), model, targetVersion);
         Map<String, String> environment = new ProcessBuilder().environment();
         var output = new CommandTranscript(environment, passwordVariables());
         String command = output.commandLine(words);
         ProcessResult result =
-                new ProcessRunner(environment).run(words, Path.of("").toAbsolutePath(), limit);
+                new ProcessRunner(environment).run(words, Path.of("").toAbsolutePath(), timeout);
         return switch (result.ending()) {
-            case NOT_STARTED -> new Outcome.Failed(missing(words.get(0)));
+            case NOT_STARTED -> new Outcome.Failed(describeMissingProgram(words.get(0)));
             case TIMED_OUT ->
-                failed(command, output.tail(result), "did not end within " + limit.toMinutes() + " minutes");
+                failed(command, output.tail(result), "did not end within " + timeout.toMinutes() + " minutes");
             case EXITED ->
                 result.ok()
                         ? new Outcome.Acted(command)
-                        : failed(command, output.tail(result), "exited with code " + result.exit());
+                        : failed(command, output.tail(result), "exited with code " + result.exitCode());
         };
     }
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prepares a lifecycle command and its output for messages and the journal: secrets are hidden, and the rest stays. */
+/** Prepares a lifecycle command and its output for messages and the journal, by hiding secrets. */
 final class CommandTranscript {
     private static final String HIDDEN = "***";
     private static final int MAX_LINES = 20;
@@ -37,7 +37,7 @@ final class CommandTranscript {
     private final List<String> secretValues;
 
     /**
-     * Hides the values of these variables, too.
+     * Creates a transcript that also hides the values of secret environment variables.
      *
      * @param secretVariables variables that hold secrets although their names do not say so
      */
@@ -51,7 +51,6 @@ final class CommandTranscript {
                 .toList();
     }
 
-    /** The command on one line. */
     String commandLine(List<String> words) {
         return Messages.shown(redact(String.join(" ", words)));
     }

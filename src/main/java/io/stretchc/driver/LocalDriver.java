@@ -9,22 +9,21 @@ import io.stretchc.recovery.steps.RetagServer;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Drives servers that run as processes of this machine. */
+/** The operations that are the same for all drivers whose servers are processes on this machine. */
 public interface LocalDriver extends Driver {
-    /** What is done with a server. */
     interface ServerOperation {
-        Outcome with(LocalServer server) throws LocalServerException, IOException;
+        Outcome apply(LocalServer server) throws LocalServerException, IOException;
     }
 
     /** The directory for copies of stores. */
-    Path stores();
+    Path copiesDirectory();
 
     /**
-     * Does something with the server that runs under a name: its configuration says which store it uses.
+     * Applies an operation to the running process with this name, which may be the server or its stand-in.
      *
-     * @param otherwise what to do if none runs, as a sentence with a blank before it
+     * @param remedy a sentence to append to the failure if no such process runs; empty, or with a leading space
      */
-    Outcome running(ServerName name, String otherwise, ServerOperation deed);
+    Outcome withRunningServer(ServerName name, String remedy, ServerOperation operation);
 
     @Override
     default boolean copies() {
@@ -33,22 +32,23 @@ public interface LocalDriver extends Driver {
 
     @Override
     default Outcome retag(RetagServer action) {
-        return running(action.server(), "", s -> ServerFile.retag(s.configuration(), action.server(), action.tags()));
+        return withRunningServer(
+                action.server(), "", s -> ServerFile.retag(s.configuration(), action.server(), action.tags()));
     }
 
     @Override
     default Outcome reload(ServerName server) {
-        return running(server, "", s -> {
-            Processes.reload(s);
+        return withRunningServer(server, "", process -> {
+            Processes.reload(process);
             return new Outcome.Acted("The server was reloaded.");
         });
     }
 
     @Override
     default Outcome copy(ServerName server) {
-        return running(
+        return withRunningServer(
                 server,
                 " Copy its store where it runs, then run apply with `--copies-made`.",
-                s -> StoreCopy.of(server, s.store(), stores()));
+                s -> StoreCopy.copyAndReport(server, s.store(), copiesDirectory()));
     }
 }

@@ -26,71 +26,75 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Runs servers as processes of this machine, with the compiled configurations. A store that must be empty but is not is never emptied: it may be the last copy of something.
+ * Runs servers as processes on this machine, from the compiled configurations. It never empties a store, since that may
+ * hold the last replica of a stream; a start that needs an empty store fails instead.
  *
- * @param cluster the servers of the topology, and those that leave
- * @param former the configurations of the servers that leave, which the compiled files no longer have
- * @param out the directory of the configurations
- * @param binary the nats-server binary
- * @param stores the directory for copies of stores
+ * @param cluster the servers of the topology, and those that the plan removes
+ * @param formerConfigurations the configuration texts of the servers that the plan removes, which are no longer compiled
+ * @param configDirectory the directory of the compiled configurations
+ * @param binary the nats-server executable of {@code version}
+ * @param copiesDirectory the directory for copies of stores
+ * @param binaries finds the executables for an upgrade
  */
 public record ProcessDriver(
         ClusterModel cluster,
-        Map<ServerName, String> former,
-        Path out,
+        Map<ServerName, String> formerConfigurations,
+        Path configDirectory,
         Path binary,
         ServerVersion version,
-        Path stores,
+        Path copiesDirectory,
         Binaries binaries)
         implements LocalDriver {
     @Override
     public Outcome start(StartServer action) {
-        return change(action.server(), action.role(), server -> {
+        return withServer(action.server(), action.role(), server -> {
             if (!Files.isRegularFile(server.configuration())) {
-                return ServerFile.missing(server.configuration());
+                return ServerFile.missingFailure(server.configuration());
             }
-            if (!Processes.of(List.of(server)).isEmpty()) {
+            if (isRunning(server)) {
                 return new Outcome.Acted(Messages.of(action.server()) + " is running already.");
             }
-            if (action.blank() && !empty(server.store())) {
+            if (action.blank() && !isEmptyDirectory(server.store())) {
                 return new Outcome.Failed("The store of " + Messages.of(action.server()) + ", " + server.store()
                         + ", must be empty, but is not. Move it away.");
             }
             prepareLog(server);
-            run(server);
+            startProcess(server);
             return new Outcome.Acted(
                     "started " + Messages.of(action.server()) + "; its output goes to " + server.log() + ".");
         });
     }
 
-    /** Creates the log file first, so that a server is not stopped and then fails to start for the lack of one. */
+    /**
+     * Creates the log file. A restart does this first, so that it does not stop a server that it cannot start again.
+     */
     private static void prepareLog(LocalServer server) throws IOException {
         Files.createDirectories(server.log().toAbsolutePath().getParent());
         Files.newOutputStream(server.log(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)
                 .close();
     }
 
-    private static void run(LocalServer server) throws LocalServerException {
+    private static void startProcess(LocalServer server) throws LocalServerException {
         Processes.startAndWait(server, Path.of("").toAbsolutePath(), Map.of());
     }
 
     @Override
     public Optional<Outcome> foreseen(Action action) {
-        ServerName reads = action.starts() == null ? action.retags() : action.starts();
-        if (reads == null || former.containsKey(reads)) {
+        ServerName server = action.starts() == null ? action.retags() : action.starts();
+        if (server == null || formerConfigurations.containsKey(server)) {
             return Optional.empty();
         }
         Role role = Objects.requireNonNullElse(action.role(), Role.SERVER);
-        Path file = named(reads)
+        Path file = serversNamed(server)
                 .filter(s -> action.starts() == null || s.role() == role)
                 .map(LocalServer::configuration)
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .orElse(root().resolve(role.directory()).resolve(reads + ".conf"));
-        return Files.isRegularFile(file) ? Optional.empty() : Optional.of(ServerFile.missing(file));
+                .orElse(clusterDirectory().resolve(role.directory()).resolve(server + ".conf"));
+        return Files.isRegularFile(file) ? Optional.empty() : Optional.of(ServerFile.missingFailure(file));
     }
 
-    private static boolean empty(Path directory) throws IOException {
+    private static boolean isEmptyDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return true;
         }
@@ -99,81 +103,91 @@ public record ProcessDriver(
         }
     }
 
-    /** Its configuration tells its process, whether the topology still has it or not. */
+    /**
+     * Also stops a server that the topology no longer declares: the path of its configuration identifies the process.
+     */
     @Override
     public Outcome stop(StopServer action) {
-        ServerModel gone = ServerModel.former(action.server(), action.role(), new SiteName(cluster.name()), "", "");
-        return done(server(action.server(), action.role()).orElseGet(() -> process(gone)), server -> {
-            boolean ended = !Processes.kill(List.of(server)).isEmpty();
-            Stream.ofNullable(former.get(action.server()))
-                    .forEach(text -> ServerFile.remove(server.configuration(), text));
-            return new Outcome.Acted(
-                    ended
-                            ? "stopped " + Messages.of(action.server()) + "."
-                            : Messages.of(action.server()) + " is not running on this machine.");
-        });
+        ServerModel undeclared =
+                ServerModel.former(action.server(), action.role(), new SiteName(cluster.name()), "", "");
+        return applyOperation(
+                findServer(action.server(), action.role()).orElseGet(() -> toLocalServer(undeclared)), server -> {
+                    boolean wasRunning = !Processes.kill(List.of(server)).isEmpty();
+                    Optional.ofNullable(formerConfigurations.get(action.server()))
+                            .ifPresent(text -> ServerFile.deleteIfUnedited(server.configuration(), text));
+                    return new Outcome.Acted(
+                            wasRunning
+                                    ? "stopped " + Messages.of(action.server()) + "."
+                                    : Messages.of(action.server()) + " is not running on this machine.");
+                });
     }
 
     @Override
-    public Outcome restart(RestartServer action, boolean answers) {
-        return change(action.server(), action.role(), server -> {
+    public Outcome restart(RestartServer action, boolean isReachable) {
+        return withServer(action.server(), action.role(), server -> {
             if (!Files.isRegularFile(server.configuration())) {
-                return ServerFile.missing(server.configuration());
+                return ServerFile.missingFailure(server.configuration());
             }
             prepareLog(server);
-            if (!Processes.end(server) && answers) {
-                return elsewhere(server, "", "restarted from here. Restart");
+            if (!Processes.end(server) && isReachable) {
+                return new Outcome.Failed(Messages.text(
+                        "`%s` is not running on this machine with the configuration %s, so it cannot be restarted from"
+                                + " here. Restart it where it runs.",
+                        server.name(), server.configuration()));
             }
-            run(server);
+            startProcess(server);
             return new Outcome.Acted("restarted " + Messages.of(action.server()) + ".");
         });
     }
 
     @Override
-    public Outcome upgrade(UpgradeServer action, boolean answers) {
-        return change(action.server(), action.role(), server -> {
+    public Outcome upgrade(UpgradeServer action, boolean isReachable) {
+        return withServer(action.server(), action.role(), server -> {
             LocalServer before = server.on(action.from(), binaries.of(action.from()));
             LocalServer after = server.on(action.to(), binaries.of(action.to()));
             prepareLog(after);
-            if (!Processes.end(before) && answers) {
-                return elsewhere(before, "nats-server " + action.from() + " and ", "upgraded from here. Upgrade");
+            if (!Processes.end(before) && isReachable) {
+                return new Outcome.Failed(Messages.text(
+                        "`%s` is not running on this machine with nats-server %s and the configuration %s, so it cannot"
+                                + " be upgraded from here. Upgrade it where it runs.",
+                        server.name(), action.from(), server.configuration()));
             }
-            if (ServerFile.guard(after.configuration(), action) instanceof Outcome.Failed f) {
-                return f;
+            if (ServerFile.addFeatureFlag(after.configuration(), action) instanceof Outcome.Failed failure) {
+                return failure;
             }
-            run(after);
+            startProcess(after);
             return new Outcome.Acted(
                     "restarted " + Messages.of(action.server()) + " with nats-server " + action.to() + ".");
         });
     }
 
-    private static Outcome elsewhere(LocalServer server, String release, String done) {
-        return new Outcome.Failed(Messages.text("""
-                `%s` is not running on this machine with %sthe configuration %s, so it cannot be %s it where it
-                runs.""", server.name(), release, server.configuration(), done));
-    }
-
     @Override
-    public Outcome running(ServerName name, String otherwise, ServerOperation deed) {
-        Optional<LocalServer> server =
-                named(name).filter(s -> !Processes.of(List.of(s)).isEmpty()).findFirst();
-        return server.isEmpty()
-                ? new Outcome.Failed(Messages.of(name) + " is not running on this machine with a configuration from "
-                        + out + "." + otherwise)
-                : done(server.get(), s -> {
-                    Stream.ofNullable(former.get(name)).forEach(text -> ServerFile.keep(s.configuration(), text));
-                    return deed.with(s);
-                });
+    public Outcome withRunningServer(ServerName name, String remedy, ServerOperation operation) {
+        Optional<LocalServer> found =
+                serversNamed(name).filter(ProcessDriver::isRunning).findFirst();
+        if (found.isEmpty()) {
+            return new Outcome.Failed(Messages.of(name) + " is not running on this machine with a configuration from "
+                    + configDirectory + "." + remedy);
+        }
+        LocalServer server = found.get();
+        Optional.ofNullable(formerConfigurations.get(name))
+                .ifPresent(text -> ServerFile.recreateIfMissing(server.configuration(), text));
+        return applyOperation(server, operation);
     }
 
-    private Outcome change(ServerName name, Role role, ServerOperation deed) {
-        return server(name, role).map(s -> done(s, deed)).orElseGet(() -> new Outcome.Failed(Messages.text("""
-                        The topology has no server `%s`.""", name)));
+    private static boolean isRunning(LocalServer server) {
+        return !Processes.of(List.of(server)).isEmpty();
     }
 
-    private static Outcome done(LocalServer server, ServerOperation deed) {
+    private Outcome withServer(ServerName name, Role role, ServerOperation operation) {
+        return findServer(name, role)
+                .map(server -> applyOperation(server, operation))
+                .orElseGet(() -> new Outcome.Failed(Messages.text("The topology has no server `%s`.", name)));
+    }
+
+    private static Outcome applyOperation(LocalServer server, ServerOperation operation) {
         try {
-            return deed.with(server);
+            return operation.apply(server);
         } catch (LocalServerException e) {
             return new Outcome.Failed(e.getMessage());
         } catch (IOException e) {
@@ -182,20 +196,22 @@ public record ProcessDriver(
         }
     }
 
-    /** The server that runs, if one does, else the one that the topology has. */
-    private Optional<LocalServer> server(ServerName name, Role role) {
-        List<LocalServer> all = named(name).filter(s -> s.is(name, role)).toList();
+    /** Finds the running process that matches the name and role, or else the declared server. */
+    private Optional<LocalServer> findServer(ServerName name, Role role) {
+        List<LocalServer> all =
+                serversNamed(name).filter(s -> s.matches(name, role)).toList();
         return Processes.of(all).keySet().stream()
                 .findFirst()
                 .or(() -> all.stream().filter(s -> s.role() == role).findFirst());
     }
 
-    private Stream<LocalServer> named(ServerName name) {
-        return cluster.all().filter(m -> m.name().equals(name)).map(this::process);
+    private Stream<LocalServer> serversNamed(ServerName name) {
+        return cluster.all().filter(m -> m.name().equals(name)).map(this::toLocalServer);
     }
 
-    private LocalServer process(ServerModel model) {
-        Path root = root();
+    /** Describes a server as a process. Its ports are left out, since this driver never connects to it. */
+    private LocalServer toLocalServer(ServerModel model) {
+        Path root = clusterDirectory();
         return new LocalServer(
                 model.name(),
                 model.role(),
@@ -212,7 +228,7 @@ public record ProcessDriver(
                 null);
     }
 
-    private Path root() {
-        return out.resolve(cluster.directory()).toAbsolutePath().normalize();
+    private Path clusterDirectory() {
+        return configDirectory.resolve(cluster.directory()).toAbsolutePath().normalize();
     }
 }

@@ -17,65 +17,66 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Changes one line of a server's configuration, and replaces the file in one step. */
+/** Edits the compiled configuration file of a server. Every change replaces the file atomically. */
 public final class ServerFile {
     private ServerFile() {}
 
-    /** Writes the tags. */
     static Outcome retag(Path file, ServerName server, List<String> tags) {
-        return change(
+        return edit(
                 file,
                 server,
                 text -> TagsLine.changed(text, tags),
                 "the tags of " + Messages.of(server) + " in " + file + " are " + Messages.all(tags) + ".");
     }
 
-    /** Says that the file of a server is not there, and how it comes there. */
-    static Outcome.Failed missing(Path file) {
+    /** Returns the failure for a configuration file that does not exist. */
+    static Outcome.Failed missingFailure(Path file) {
         return failed("""
                 There is no configuration %s. Write it with `stretchc compile` or `stretchc arbiter`, or name its directory with
                 `--out`. If the topology no longer has the server, plan with `--from OLD`.""", file);
     }
 
-    /** Writes the file of a server that leaves, if the compiled files no longer have it. */
-    static void keep(Path file, String former) {
+    /** Recreates the file of a server that is being removed, if {@code compile} has already deleted it. */
+    static void recreateIfMissing(Path file, String formerText) {
         try {
             if (!Files.exists(file)) {
                 Files.createDirectories(
                         Objects.requireNonNull(file.toAbsolutePath().getParent()));
-                Files.writeString(file, former);
+                Files.writeString(file, formerText);
             }
         } catch (IOException e) {
-            // whoever reads it says that it is missing
+            // The next step that reads the file reports that it is missing.
         }
     }
 
-    /** Removes the file of a server that has left, unless somebody has changed more than its tags. */
-    static void remove(Path file, String former) {
+    /** Deletes the file of a removed server, unless it was edited in more than its tags. */
+    static void deleteIfUnedited(Path file, String formerText) {
         try {
-            if (TagsLine.changed(Files.readString(file), List.of()).equals(TagsLine.changed(former, List.of()))) {
+            if (TagsLine.changed(Files.readString(file), List.of()).equals(TagsLine.changed(formerText, List.of()))) {
                 Files.delete(file);
             }
         } catch (IOException e) {
-            // it is not there, or stays: nothing reads it any more
+            // The file is missing or cannot be deleted. Either is harmless, since nothing reads it any more.
         }
     }
 
-    /** Adds the setting that keeps older servers alive beside this one, if the action asks for it. */
-    public static Outcome guard(Path file, UpgradeServer action) {
+    /**
+     * Adds the feature flag that keeps servers of older versions from crashing beside this one, if the action needs it.
+     */
+    public static Outcome addFeatureFlag(Path file, UpgradeServer action) {
         if (!action.guarded()) {
             return new Outcome.Acted("");
         }
         String line = UpgradeServer.FLAG + "\n";
-        return change(
+        return edit(
                 file,
                 action.server(),
                 text -> Optional.of(text.endsWith(line) ? text : text.stripTrailing() + "\n" + line),
                 "the configuration " + file + " has the feature flag.");
     }
 
-    private static Outcome change(
-            Path file, ServerName server, Function<String, Optional<String>> change, String done) {
+    private static Outcome edit(
+            Path file, ServerName server, Function<String, Optional<String>> change, String successMessage) {
         try {
             String before = Files.readString(file);
             Optional<String> after = change.apply(before);
@@ -87,7 +88,7 @@ public final class ServerFile {
             if (!after.get().equals(before)) {
                 AtomicFile.write(file, after.get());
             }
-            return new Outcome.Acted(done);
+            return new Outcome.Acted(successMessage);
         } catch (IOException e) {
             return failed("""
                     The configuration %s of `%s` cannot be read and written. Check that it exists, and its
@@ -96,7 +97,7 @@ public final class ServerFile {
     }
 
     @FormatMethod
-    private static Outcome.Failed failed(@FormatString String why, @Nullable Object... values) {
-        return new Outcome.Failed(Messages.text(why, values));
+    private static Outcome.Failed failed(@FormatString String message, @Nullable Object... values) {
+        return new Outcome.Failed(Messages.text(message, values));
     }
 }

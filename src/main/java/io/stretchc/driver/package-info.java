@@ -1,3 +1,6 @@
-/** Starts, stops and copies servers: in a lab, as local processes, by commands, or through a person. */
+/**
+ * The drivers with which {@code apply} starts, stops and reconfigures servers and copies their stores: through
+ * lifecycle commands, as local processes, or as manual steps.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.driver;

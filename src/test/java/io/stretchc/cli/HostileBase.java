@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.stretchc.application.session.Reporter;
+import io.stretchc.application.session.DiagnosticReporter;
 import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.SourceText;
 import io.stretchc.application.session.TopologyLoader;
@@ -163,10 +163,10 @@ final class HostileBase {
     private static void readable(TopologyLoader.Loaded loaded) throws IOException {
         List<TopologyLoader.Loaded> files = List.of(loaded);
         int findings = loaded.checked().diagnostics().size();
-        String text = Reporter.render(files, Reporter.Format.text, Screen.FILE);
-        String github = Reporter.render(files, Reporter.Format.github, Screen.FILE);
-        String json = Reporter.render(files, Reporter.Format.json, Screen.FILE);
-        String sarif = Reporter.render(files, Reporter.Format.sarif, Screen.FILE);
+        String text = DiagnosticReporter.render(files, DiagnosticReporter.Format.text, Screen.FILE);
+        String github = DiagnosticReporter.render(files, DiagnosticReporter.Format.github, Screen.FILE);
+        String json = DiagnosticReporter.render(files, DiagnosticReporter.Format.json, Screen.FILE);
+        String sarif = DiagnosticReporter.render(files, DiagnosticReporter.Format.sarif, Screen.FILE);
 
         plain(text);
         plain(github);

@@ -14,21 +14,20 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Showing something again and again. */
 final class WatcherTest {
-    private static String watched(boolean terminal, String... blocks) {
+    private static String watched(Watcher.Mode mode, String... blocks) {
         var out = new StringWriter();
         var console = new Console(
                 new PrintWriter(out),
                 new PrintWriter(out),
                 InputStream.nullInputStream(),
                 new TreeMap<>(),
-                new Terminal(terminal, terminal, 80),
+                Terminal.NONE,
                 Terminal.NONE,
                 LocalClusters.NONE,
                 SystemClock.sinceNow());
         var left = new ArrayDeque<>(List.of(blocks));
-        new Watcher(console, terminal, interval -> {
+        new Watcher(console, mode, interval -> {
                     assertThat(interval).isEqualTo(Duration.ofSeconds(3));
                     return !left.isEmpty();
                 })
@@ -38,12 +37,13 @@ final class WatcherTest {
 
     @Test
     void aFileHoldsTheChanges() {
-        assertThat(watched(false, "a\n", "a\n", "out of reach\n", "a\n")).isEqualTo("a\n\nout of reach\n\na\n");
+        assertThat(watched(Watcher.Mode.APPEND_CHANGES, "a\n", "a\n", "out of reach\n", "a\n"))
+                .isEqualTo("a\n\nout of reach\n\na\n");
     }
 
     @Test
     void onATerminalEachBlockTakesThePlaceOfTheOneBefore() {
-        assertThat(watched(true, "aa\nb\n", "c\n"))
+        assertThat(watched(Watcher.Mode.REDRAW, "aa\nb\n", "c\n"))
                 .isEqualTo("\u001b[2J\u001b[Haa\u001b[K\nb\u001b[K\n\u001b[J\u001b[Hc\u001b[K\n\u001b[J");
     }
 }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.stretchc.Topologies;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.lab.driver.MadeLab;
+import io.stretchc.lab.driver.LabFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -65,7 +65,7 @@ public class LocalServersIT {
 
     @Test
     void aLab() throws Exception {
-        MadeLab lab = MadeLab.of(home, Binaries.of("2.10.27"), 21_600);
+        LabFixture lab = LabFixture.of(home, Binaries.of("2.10.27"), 21_600);
         Path configuration = lab.server().configuration();
         Files.writeString(configuration, CONFIGURATION.formatted(lab.server().store()));
 

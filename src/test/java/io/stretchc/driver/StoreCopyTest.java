@@ -113,7 +113,8 @@ class StoreCopyTest {
         Files.createSymbolicLink(store.resolve("jetstream/OTHER"), home.resolve("unmounted"));
 
         for (Path unusable : List.of(home.resolve("missing"), home.resolve("empty"), store)) {
-            assertThatThrownBy(() -> StoreCopy.copy(unusable, target)).isInstanceOf(StoreCopy.UnusableStore.class);
+            assertThatThrownBy(() -> StoreCopy.copy(unusable, target))
+                    .isInstanceOf(StoreCopy.UnusableStoreException.class);
             assertThat(target).doesNotExist();
         }
     }

@@ -37,22 +37,32 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses the driver of a topology: a lab that runs it, or what its {@code lifecycle} declares. */
-record Drivers(Console console, ApplyOptions options, Plan plan, String id, LiveTopology topology, Progress progress) {
-    /** The driver of the plan. Of the steps that are left, this names those that a person has to do, and refuses what cannot be done. */
+/**
+ * Chooses the driver for a plan: that of the lab that runs the topology, or the one that its {@code lifecycle}
+ * declares.
+ *
+ * @param planId the id of the plan
+ */
+record Drivers(
+        Console console, ApplyOptions options, Plan plan, String planId, LiveTopology topology, Progress progress) {
+    /**
+     * Chooses the driver and checks the remaining steps with it: announces manual steps, and refuses impossible ones.
+     */
     Driver driver() throws ApplyFailure {
         var emptyStores = new EmptyStores(console, options, plan, progress);
-        Driver driver = choose(emptyStores);
-        var byPerson = new TreeMap<String, List<String>>();
+        Driver driver = chooseDriver(emptyStores);
+        var manualStepsByReason = new TreeMap<String, List<String>>();
         for (Step step : plan.steps()) {
-            Driver.Outcome foreseen = progress.done(step.id()) || !step.action().is(NEEDS_DRIVER)
-                    ? null
-                    : driver.foreseen(step.action()).orElse(null);
-            if (foreseen instanceof Driver.Outcome.Failed failed) {
+            if (progress.done(step.id()) || !step.action().is(NEEDS_DRIVER)) {
+                continue;
+            }
+            Driver.Outcome prediction = driver.foreseen(step.action()).orElse(null);
+            if (prediction instanceof Driver.Outcome.Failed failed) {
                 refuseOrWarn("Step " + Messages.of(step.id()) + " cannot be done. " + failed.why());
             }
-            if (foreseen instanceof Driver.Outcome.ByPerson person) {
-                byPerson.computeIfAbsent(person.what(), k -> new ArrayList<>())
+            if (prediction instanceof Driver.Outcome.ByPerson manual) {
+                manualStepsByReason
+                        .computeIfAbsent(manual.what(), k -> new ArrayList<>())
                         .add(step.id().text());
             }
         }
@@ -62,50 +72,50 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
                 refuseOrWarn(refusal.get());
             }
         }
-        byPerson.forEach((why, steps) -> console.say(
-                "You will have to do " + Messages.all(steps) + " by hand when apply asks for it: " + why + "."));
+        manualStepsByReason.forEach((reason, steps) -> console.say(
+                "You will have to do " + Messages.all(steps) + " by hand when apply asks for it: " + reason + "."));
         return driver;
     }
 
-    private void refuseOrWarn(String why) throws ApplyFailure {
+    private void refuseOrWarn(String reason) throws ApplyFailure {
         if (!options.dryRun()) {
-            throw ApplyFailure.refused("%s So nothing is done.", why);
+            throw ApplyFailure.refused("%s So nothing is done.", reason);
         }
-        console.say(why);
+        console.say(reason);
     }
 
-    /** Refuses to give servers configurations that are older than the topology. */
+    /** Refuses to deploy compiled configurations that are older than the topology file. */
     void current(String file) throws ApplyFailure {
         if (!plan.scenario().changesTopology()
                 || topology.localCluster().isPresent()
                 || plan.steps().stream().anyMatch(s -> progress.done(s.id()))) {
-            return; // a lab compiles its own, and a plan goes on with what it began with
+            return; // a lab compiles its own, and a resumed plan continues with the files that it began with
         }
         Set<ServerName> servers = plan.steps().stream()
                 .flatMap(s -> Stream.ofNullable(s.action().retags()))
                 .collect(Collectors.toSet());
-        Optional<Path> old = CompiledFiles.outdated(console, options.out(), file, servers);
-        if (old.isPresent()) {
-            String why =
-                    Messages.of(old.get()) + " is older than the topology, so the servers would not get the change.";
+        Optional<Path> outdatedFile = CompiledFiles.outdated(console, options.out(), file, servers);
+        if (outdatedFile.isPresent()) {
+            String reason = Messages.of(outdatedFile.get())
+                    + " is older than the topology, so the servers would not get the change.";
             if (!options.dryRun()) {
                 throw ApplyFailure.refused("""
                         %s Write it anew, then apply again: stretchc compile %s --out
-                        %s""", why, ShownWord.of(file), ShownWord.of(options.out()));
+                        %s""", reason, ShownWord.of(file), ShownWord.of(options.out()));
             }
-            console.say(why);
+            console.say(reason);
         }
     }
 
-    private Driver choose(EmptyStores emptyStores) throws ApplyFailure {
-        var person = new ManualDriver(
+    private Driver chooseDriver(EmptyStores emptyStores) throws ApplyFailure {
+        var manualDriver = new ManualDriver(
                 plan,
                 new ManualStepRenderer(console, options, topology.topology().backbone()),
                 question -> console.asks() && console.ask(question).equals("done"));
-        String run = PlanFile.dated(console.clock().now(), id);
-        Path copies = Path.of(options.copies() == null ? options.file() + ".stores" : options.copies())
-                .resolve(run); // never the copies of another night
-        Binaries binaries = v -> binary(v).executable();
+        String runName = PlanFile.dated(console.clock().now(), planId);
+        Path copiesDirectory = Path.of(options.copies() == null ? options.file() + ".stores" : options.copies())
+                .resolve(runName); // a directory for each run, so that earlier copies are never mistaken for new ones
+        Binaries binaries = v -> findBinary(v).executable();
         ClusterModel declared = topology.topology().backbone();
         List<Scenario.Former> leaving = plan.scenario().former();
         ClusterModel cluster = declared.withReserves(Stream.concat(
@@ -113,44 +123,46 @@ record Drivers(Console console, ApplyOptions options, Plan plan, String id, Live
                         leaving.stream()
                                 .map(f -> ServerModel.former(f.server(), f.role(), f.site(), f.host(), f.storeDir())))
                 .toList());
-        Map<ServerName, String> former =
+        Map<ServerName, String> formerConfigurations =
                 leaving.stream().collect(Collectors.toMap(Scenario.Former::server, Scenario.Former::configuration));
         try {
             if (topology.localCluster().isPresent()) {
-                return topology.localCluster().get().createDriver(cluster.name(), copies, binaries);
+                return topology.localCluster().get().createDriver(cluster.name(), copiesDirectory, binaries);
             }
             Lifecycle lifecycle = topology.topology().source().lifecycle();
             return switch (lifecycle.kind()) {
-                case MANUAL -> person;
+                case MANUAL -> manualDriver;
                 case COMMAND ->
                     new CommandDriver(
                             lifecycle,
                             cluster,
-                            former,
+                            formerConfigurations,
                             plan.version(),
                             Path.of(options.out()),
-                            run,
+                            runName,
                             console.environment().getOrDefault("PATH", ""),
-                            person,
+                            manualDriver,
                             emptyStores);
-                case PROCESS ->
-                    plan.steps().stream().anyMatch(s -> s.action().is(NEEDS_DRIVER))
-                            ? new ProcessDriver(
-                                    cluster,
-                                    former,
-                                    Path.of(options.out()),
-                                    binaries.of(plan.version()),
-                                    plan.version(),
-                                    copies,
-                                    binaries)
-                            : person;
+                case PROCESS -> {
+                    if (plan.steps().stream().noneMatch(step -> step.action().is(NEEDS_DRIVER))) {
+                        yield manualDriver; // is never called, and needs no nats-server binary
+                    }
+                    yield new ProcessDriver(
+                            cluster,
+                            formerConfigurations,
+                            Path.of(options.out()),
+                            binaries.of(plan.version()),
+                            plan.version(),
+                            copiesDirectory,
+                            binaries);
+                }
             };
         } catch (LocalServerException e) {
             throw ApplyFailure.refused("%s", e.getMessage());
         }
     }
 
-    private ServerBinary binary(ServerVersion version) throws LocalServerException {
+    private ServerBinary findBinary(ServerVersion version) throws LocalServerException {
         try {
             return new BinaryFinder(console.environment(), console::say, console.clock()::now)
                     .find(WantedVersion.exactly(version))

@@ -14,65 +14,70 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the topology that a plan was made from, by name and content: at the place that was given, in the working directory, in {@code topologies/}, beside the plan, and where a lab was made from it.
+ * Finds the topology that a plan was created from, by its name and hash. It searches the file that {@code --topology}
+ * names, or else the working directory, the plan's directory, {@code topologies/} in both, and the file that the lab
+ * was created from. A resumed plan can also use the copy that its first run saved.
  */
 final class PlanTopology {
     private final Console console;
     private final ApplyOptions options;
     private final Plan plan;
-    private final boolean begun;
-    private @Nullable Path found;
+    private final boolean isResumed;
+    private @Nullable Path foundFile;
 
     /**
      * Creates a search.
      *
-     * @param begun whether an earlier run has begun the plan; it then goes on, even if the topology has changed since
+     * @param isResumed whether an earlier run has begun the plan, which then continues even if the topology has changed
      */
-    PlanTopology(Console console, ApplyOptions options, Plan plan, boolean begun) {
+    PlanTopology(Console console, ApplyOptions options, Plan plan, boolean isResumed) {
         this.console = console;
         this.options = options;
         this.plan = plan;
-        this.begun = begun;
+        this.isResumed = isResumed;
     }
 
-    /** The topology. */
     LiveTopology find() throws ApplyFailure, CredentialsException {
-        List<Path> places = places();
-        if (places.isEmpty()) {
+        List<Path> candidates = candidateFiles();
+        if (candidates.isEmpty()) {
             throw ApplyFailure.refused("""
                     The topology `%s`, from which the plan was made, was not found. Name it with
                     `--topology`.""", plan.topology().file());
         }
-        String made = hash();
+        String expectedHash = expectedHash();
         LiveTopology last = null;
-        for (Path place : places) {
-            LiveTopology read = LiveTopology.load(place.toString(), console, options.connection());
-            last = read;
-            if (made.isEmpty()
-                    ? read.topology().backbone().name().equals(plan.cluster())
-                    : read.hash().equals(made)) {
-                found = place;
-                if (place.equals(copy())) {
+        for (Path file : candidates) {
+            LiveTopology topology = LiveTopology.load(file.toString(), console, options.connection());
+            last = topology;
+            boolean matches = expectedHash.isEmpty()
+                    ? topology.topology().backbone().name().equals(plan.cluster())
+                    : topology.hash().equals(expectedHash);
+            if (matches) {
+                foundFile = file;
+                if (file.equals(savedCopy())) {
                     console.say("The topology has changed since the plan was made. This plan goes on with the copy "
-                            + place + ".");
+                            + file + ".");
                 }
-                return withStandbys(read).with(plan.scenario().site());
+                return withStandbys(topology).withFailureScope(plan.scenario().site());
             }
         }
-        boolean other = last != null && !last.topology().backbone().name().equals(plan.cluster());
+        boolean isOtherCluster =
+                last != null && !last.topology().backbone().name().equals(plan.cluster());
         throw ApplyFailure.refused(
                 """
                 The topology `%s` is not the one that the plan was made from: it has changed since then%s. Name the right
-                topology with `--topology`, or make the plan again%s""", places.get(0), other ? ", or it describes another cluster" : "", again(places.get(0)));
+                topology with `--topology`, or make the plan again%s""",
+                candidates.get(0), isOtherCluster ? ", or it describes another cluster" : "", again(candidates.get(0)));
     }
 
     /** Adds the derived standby servers of the plan, and gives them configurations; a lab compiles its own. */
-    private LiveTopology withStandbys(LiveTopology read) throws ApplyFailure {
-        LiveTopology complete = read.withStandbys(PlannedStandbys.of(plan, read.topology()));
+    private LiveTopology withStandbys(LiveTopology topology) throws ApplyFailure {
+        LiveTopology complete = topology.withStandbys(PlannedStandbys.of(plan, topology.topology()));
         if (complete.localCluster().isEmpty() && !options.dryRun()) {
             PlannedStandbys.writeConfigurations(complete.topology().backbone(), Path.of(options.out()), console);
         }
@@ -80,79 +85,88 @@ final class PlanTopology {
     }
 
     /**
-     * The hash of the topology that the plan was made from. Plans of format 1 do not have it: until a copy is kept beside
-     * such a plan, the name of the cluster decides, and a plan that has not begun is made again and compared in any case.
+     * Returns the hash of the topology that the plan was created from. Plans of format 1 have none, so this is empty
+     * until a copy is saved beside the plan. The cluster name decides then, which is safe because a plan that has not
+     * begun is created again and compared.
      */
-    private String hash() throws CredentialsException {
-        if (!plan.topology().hash().isEmpty() || !begun || !Files.isRegularFile(copy())) {
+    private String expectedHash() throws CredentialsException {
+        if (!plan.topology().hash().isEmpty() || !isResumed || !Files.isRegularFile(savedCopy())) {
             return plan.topology().hash();
         }
-        return LiveTopology.load(copy().toString(), console, options.connection())
+        return LiveTopology.load(savedCopy().toString(), console, options.connection())
                 .hash();
     }
 
-    /** The end of a sentence with the command that makes the plan again, ready to copy. */
+    /** Returns the command that creates the plan again, as the end of a sentence. */
     String again(Path topology) {
-        var words = new ArrayList<>(plan.scenario().words());
+        var arguments = new ArrayList<>(plan.scenario().words());
         Technique technique = plan.strategy().technique();
         if (technique != null && technique != Technique.bestOn(plan.version())) {
-            words.addAll(List.of("--technique", technique.toString()));
+            arguments.addAll(List.of("--technique", technique.toString()));
         }
         if (options.backups() != null && plan.scenario().recovers()) {
-            words.addAll(List.of("--backups", options.backups()));
+            arguments.addAll(List.of("--backups", options.backups()));
         }
-        words.add(topology.toString());
-        String used = plan.scenario().changesTopology()
-                ? ", with `--from` and `--restart` if you used them"
-                : plan.scenario().former().isEmpty() ? "" : ", with `--from` as before";
-        return used
+        arguments.add(topology.toString());
+        return optionsToRepeat()
                 + ":\n  stretchc plan "
-                + words.stream().map(ShownWord::of).collect(Collectors.joining(" "))
+                + arguments.stream().map(ShownWord::of).collect(Collectors.joining(" "))
                 + options.connection().typed()
                 + (options.file().equals("-") ? "" : " -o " + ShownWord.of(options.file()));
     }
 
-    /** The file in which the topology was found. */
-    Path place() {
-        return java.util.Objects.requireNonNull(found);
+    /** Reminds the operator of the options that the plan does not record. */
+    private String optionsToRepeat() {
+        if (plan.scenario().changesTopology()) {
+            return ", with `--from` and `--restart` if you used them";
+        }
+        return plan.scenario().former().isEmpty() ? "" : ", with `--from` as before";
     }
 
-    /** Keeps a copy beside the plan: {@code status} may advise to change the topology before the plan is at its end. */
+    /** The file in which the topology was found. */
+    Path place() {
+        return Objects.requireNonNull(foundFile);
+    }
+
+    /**
+     * Saves a copy of the topology beside the plan, since {@code status} may advise changing it before the plan is
+     * complete.
+     */
     void keep() {
-        Path place = found;
-        Path copy = copy();
-        if (place == null || options.file().equals("-") || (begun && Files.isRegularFile(copy))) {
+        Path file = foundFile;
+        Path copy = savedCopy();
+        if (file == null || options.file().equals("-") || (isResumed && Files.isRegularFile(copy))) {
             return;
         }
         try {
-            AtomicFile.write(copy, Files.readString(place));
+            AtomicFile.write(copy, Files.readString(file));
         } catch (IOException e) {
             console.say(
                     "The topology cannot be copied to " + copy + ". Do not change it before this plan is at its end.");
         }
     }
 
-    private Path copy() {
+    private Path savedCopy() {
         return JournalFile.topologyOf(options.file());
     }
 
-    private List<Path> places() throws CredentialsException {
-        List<Path> all = new ArrayList<>(named());
-        if (begun && Files.isRegularFile(copy())) {
-            all.add(copy());
+    private List<Path> candidateFiles() throws CredentialsException {
+        List<Path> files = new ArrayList<>(originalFiles());
+        if (isResumed && Files.isRegularFile(savedCopy())) {
+            files.add(savedCopy());
         }
-        return all;
+        return files;
     }
 
-    private List<Path> named() throws CredentialsException {
+    private List<Path> originalFiles() throws CredentialsException {
         if (options.topology() != null) {
             return List.of(Path.of(options.topology()));
         }
         if (plan.topology().file().equals("-")) {
             return List.of();
         }
-        var all = new ArrayList<>(PlanFile.topologies(plan, options.file()));
-        options.connection().findDefaultLocalCluster(console).ifPresent(lab -> all.add(lab.topologyFile()));
-        return all.stream().filter(Files::isRegularFile).distinct().toList();
+        var files = new ArrayList<>(PlanFile.topologies(plan, options.file()));
+        options.connection().findDefaultLocalCluster(console).ifPresent(lab -> files.add(lab.topologyFile()));
+        return files.stream().filter(Files::isRegularFile).distinct().toList();
     }
 }

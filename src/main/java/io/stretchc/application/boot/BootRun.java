@@ -28,14 +28,14 @@ import java.util.Optional;
 
 /** Gathers the evidence for a {@link BootCheck} on the host of a server, and reports the decision. */
 public record BootRun(Console console, Connection connection, ResolvedTopology topology) {
-    private static final int LARGEST_CONFIG = 16 << 20;
+    private static final int MAX_CONFIG_BYTES = 16 * 1024 * 1024;
 
     private static final String MANUAL_START = "If you know that no site was declared lost, as after a power failure of"
             + " all sites, start the server yourself.";
 
-    /** Checks the server that this configuration file is for. */
+    /** Checks whether the server with this configuration file may start. */
     public ExitCode run(String configFile) throws ConfException {
-        ServerConf config = read(configFile);
+        ServerConf config = readConfig(configFile);
         String name = Messages.of(config.name());
         Decision decision;
         try {
@@ -105,10 +105,10 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
         }
     }
 
-    /** The included files hold accounts and secrets, which the check does not need. */
-    private static ServerConf read(String file) throws ConfException {
+    /** Reads a configuration without its includes, which hold accounts and secrets that the check does not need. */
+    private static ServerConf readConfig(String file) throws ConfException {
         try {
-            byte[] text = InputFile.read(InputFile.path(file), LARGEST_CONFIG);
+            byte[] text = InputFile.read(InputFile.path(file), MAX_CONFIG_BYTES);
             ServerConf config =
                     ServerConf.of(file, ConfReader.plain().read(file, new String(text, StandardCharsets.UTF_8)));
             if (!config.named()) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class RaftState {
     private RaftState() {}
 
-    /** When the server last wrote them; empty if the store has none. */
+    /** Returns when the server last wrote its meta group state; empty if the store has none. */
     static Optional<Instant> lastWritten(Path store) throws IOException {
         Path accounts = store.resolve("jetstream");
         if (Files.notExists(accounts)) {

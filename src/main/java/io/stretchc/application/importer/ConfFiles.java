@@ -30,209 +30,242 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the configurations of servers, with the files that they include, from the files and directories that a person names.
- * Files that start servers count too: their command lines, and configurations inside them.
+ * Reads server configurations, with their includes, from the files and directories that the user names. Deployment
+ * files (Kubernetes, Helm, Compose, systemd) count too, for their command lines and embedded configurations.
  */
 public final class ConfFiles {
-    private static final int LARGEST = 16 << 20;
-    private static final int DEEPEST = 8;
-    private static final int MOST = 20_000;
+    private static final int MAX_FILE_BYTES = 16 * 1024 * 1024;
+    private static final int MAX_DIRECTORY_DEPTH = 8;
+    private static final int MAX_FILES = 20_000;
 
-    /** Compiled configurations of servers that only run after a loss. */
-    private static final Pattern RESERVE = Pattern.compile("/(arbiters|stand-ins|replacements)/[^/]+$");
+    /** Matches the compiled configurations of standby servers. */
+    private static final Pattern STANDBY_FILE = Pattern.compile("/(arbiters|stand-ins|replacements)/[^/]+$");
 
-    private static final Pattern STARTING = Pattern.compile(".*\\.(ya?ml|service)");
+    private static final Pattern DEPLOYMENT_FILE_NAME = Pattern.compile(".*\\.(ya?ml|service)");
 
-    /** A key that only files of Kubernetes, Helm, Docker Compose or systemd begin a line with, and no topology. */
-    private static final Pattern DEPLOYED = Pattern.compile("(?m)^(apiVersion|kind|config|services):|^ExecStart=");
+    /** Matches top-level keys that deployment files have and topologies do not. */
+    private static final Pattern DEPLOYMENT_KEY =
+            Pattern.compile("(?m)^(apiVersion|kind|config|services):|^ExecStart=");
 
     private final Console console;
     private final @Nullable String cluster;
+    /** The normalised paths of the files that other files include or refer to. */
     private final Set<String> included = new HashSet<>();
+    /** The keys of {@link #read} that a server runs with, as opposed to fragments. */
     private final Set<String> running = new HashSet<>();
+
     private final Map<String, ServerConf> read = new LinkedHashMap<>();
     private final List<ConfReader> readers = new ArrayList<>();
+
+    /** How a file was chosen. A file that was only found in a directory may have nothing to do with NATS. */
+    private enum Origin {
+        NAMED_BY_USER,
+        FOUND_IN_DIRECTORY
+    }
 
     private ConfFiles(Console console, @Nullable String cluster) {
         this.console = console;
         this.cluster = cluster;
     }
 
-    /** Returns whether this names configurations of servers, and no topology. */
+    /** Returns whether an argument names server configurations rather than a topology. */
     public static boolean named(String name) {
         try {
             return name.endsWith(".conf")
                     || new File(name).isDirectory()
-                    || (STARTING.matcher(name).matches()
+                    || (DEPLOYMENT_FILE_NAME.matcher(name).matches()
                             && new File(name).isFile()
-                            && DEPLOYED.matcher(required(name)).find());
+                            && DEPLOYMENT_KEY.matcher(readText(name)).find());
         } catch (ConfException e) {
-            return false; // whoever reads it says why
+            return false; // reading it as a topology reports the error
         }
     }
 
     /**
-     * Reads all servers; what is no configuration of a server in a directory is skipped with a message.
+     * Reads all servers. Files in a directory that are not server configurations are skipped with a message.
      *
-     * @param cluster the cluster to take where there are several; null to take all
+     * @param cluster the cluster to select if there are several; null to keep all
      */
     public static List<ServerConf> read(List<String> names, @Nullable String cluster, Console console)
             throws ConfException {
-        return new ConfFiles(console, cluster).servers(names);
+        return new ConfFiles(console, cluster).readServers(names);
     }
 
     /**
-     * The servers of a cluster, with a message about each of the others.
+     * Selects the servers of a cluster, and prints a message about each of the others.
      *
      * @param cluster its name; null for the only one
      */
-    static List<ServerConf> of(@Nullable String cluster, List<ServerConf> servers, Console console) {
+    static List<ServerConf> selectCluster(@Nullable String cluster, List<ServerConf> servers, Console console) {
         List<String> clusters = TopologyImport.clusters(servers);
         String wanted = cluster == null && clusters.size() == 1 ? clusters.get(0) : cluster;
         if (wanted == null || !clusters.contains(wanted)) {
             return servers;
         }
-        servers.stream()
-                .filter(s -> !wanted.equals(s.cluster()))
-                .forEach(s -> console.say("skipped " + (s.reported() ? s.name() : s.file()) + ": this server is "
-                        + (s.cluster() == null
-                                ? "in no cluster."
-                                : "in the cluster " + Messages.of(s.cluster()) + ".")));
+        for (ServerConf server : servers) {
+            if (!wanted.equals(server.cluster())) {
+                String subject = server.reported() ? server.name() : server.file();
+                String membership =
+                        server.cluster() == null ? "no cluster" : "the cluster " + Messages.of(server.cluster());
+                console.say("skipped " + subject + ": this server is in " + membership + ".");
+            }
+        }
         return servers.stream().filter(s -> wanted.equals(s.cluster())).toList();
     }
 
-    private List<ServerConf> servers(List<String> names) throws ConfException {
-        ConfReader reader = reader(Map.of(), Map.of());
+    private List<ServerConf> readServers(List<String> names) throws ConfException {
+        ConfReader reader = createReader(Map.of(), Map.of());
         for (String name : names) {
-            Path path = path(name);
-            if (!Files.isDirectory(path)) {
-                read(name, reader, true);
-                continue;
-            }
-            for (String file : inside(path)) {
-                try {
-                    if (!read.containsKey(file)) {
-                        read(file, reader, false);
-                    }
-                } catch (ConfException e) {
-                    console.say("skipped " + e.getMessage());
-                }
+            Path path = toPath(name);
+            if (Files.isDirectory(path)) {
+                readDirectory(path, reader);
+            } else {
+                readFile(name, reader, Origin.NAMED_BY_USER);
             }
         }
+        reportUnusableIncludes();
+        List<ServerConf> servers = dropFragments(names);
+        if (servers.isEmpty()) {
+            throw new ConfException(names.get(0), "there is no configuration of a nats-server here; name its file.");
+        }
+        // One configuration may stand for several servers, as in a StatefulSet.
+        List<ServerConf> chosen =
+                selectCluster(cluster, servers.size() == 1 ? servers.get(0).servers() : servers, console);
+        if (TopologyImport.clusters(chosen).size() < 2) {
+            rejectDuplicateNames(chosen);
+        }
+        return chosen;
+    }
+
+    private void readDirectory(Path directory, ConfReader reader) throws ConfException {
+        for (String file : listWithoutStandbys(directory)) {
+            try {
+                if (!read.containsKey(file)) {
+                    readFile(file, reader, Origin.FOUND_IN_DIRECTORY);
+                }
+            } catch (ConfException e) {
+                console.say("skipped " + e.getMessage());
+            }
+        }
+    }
+
+    private void reportUnusableIncludes() {
         readers.stream()
-                .flatMap(r -> r.unread().stream())
+                .flatMap(reader -> reader.unread().stream())
                 .distinct()
-                .forEach(f -> console.say(
-                        "The included file " + Messages.of(f) + " is not here, so nothing is known of its settings."));
-        readers.stream().flatMap(r -> r.broken().stream()).distinct().forEach(console::say);
-        read.keySet().removeIf(f -> !names.contains(f) && included.contains(normal(f)));
-        boolean alone = read.size() == 1; // nothing tells on which address, but nats-server has defaults
+                .forEach(file -> console.say("The included file " + Messages.of(file)
+                        + " is not here, so nothing is known of its settings."));
+        readers.stream().flatMap(reader -> reader.broken().stream()).distinct().forEach(console::say);
+    }
+
+    /** Returns the configurations that servers run with, without included files and unused fragments. */
+    private List<ServerConf> dropFragments(List<String> names) {
+        read.keySet().removeIf(file -> !names.contains(file) && included.contains(normalize(file)));
+        // The only file counts even without an address, since nats-server has defaults.
+        boolean isOnlyFile = read.size() == 1;
         var servers = new ArrayList<ServerConf>();
         read.forEach((file, conf) -> {
-            if (alone || running.contains(file)) {
+            if (isOnlyFile || running.contains(file)) {
                 servers.add(conf);
             } else {
                 console.say("skipped " + file + ": no server runs with it, and none includes it.");
             }
         });
-        if (servers.isEmpty()) {
-            throw new ConfException(names.get(0), "there is no configuration of a nats-server here; name its file.");
-        }
-        List<ServerConf> chosen =
-                of(cluster, servers.size() == 1 ? servers.get(0).servers() : servers, console);
-        if (TopologyImport.clusters(chosen).size() < 2) {
-            distinct(chosen);
-        }
-        return chosen;
+        return servers;
     }
 
-    /** Refuses two configurations of the same server, as of a test and a production cluster. */
-    private static void distinct(List<ServerConf> servers) throws ConfException {
-        var files = new HashMap<String, String>();
-        for (ServerConf s : servers) {
-            String other = files.putIfAbsent(s.name(), s.file());
-            if (other != null) {
-                throw new ConfException(
-                        s.file(),
-                        "the server " + Messages.of(s.name())
-                                + (other.equals(s.file())
-                                        ? " runs twice with this configuration; give each its own `server_name`."
-                                        : " has another configuration in " + Messages.of(other)
-                                                + "; name only the files of the servers that run."));
+    /** Rejects two configurations with the same server name, such as those of a test and a production cluster. */
+    private static void rejectDuplicateNames(List<ServerConf> servers) throws ConfException {
+        var fileByName = new HashMap<String, String>();
+        for (ServerConf server : servers) {
+            String otherFile = fileByName.putIfAbsent(server.name(), server.file());
+            if (otherFile != null) {
+                String problem = otherFile.equals(server.file())
+                        ? " runs twice with this configuration; give each its own `server_name`."
+                        : " has another configuration in " + Messages.of(otherFile)
+                                + "; name only the files of the servers that run.";
+                throw new ConfException(server.file(), "the server " + Messages.of(server.name()) + problem);
             }
+        }
+    }
+
+    /** Reads a server configuration or a deployment file. */
+    private void readFile(String file, ConfReader reader, Origin origin) throws ConfException {
+        String text = readText(file);
+        if (origin == Origin.NAMED_BY_USER && text.isBlank()) {
+            throw new ConfException(file, "the file is empty. Copy it from the host of the server again.");
+        }
+        List<Deployment.Started> deployed = Deployment.in(file, text, cluster);
+        if (deployed != null) {
+            for (Deployment.Started server : deployed) {
+                readDeployedServer(file, server, origin);
+            }
+        } else if (origin == Origin.NAMED_BY_USER
+                || !DEPLOYMENT_FILE_NAME.matcher(file).matches()) {
+            ConfBlock conf = parseConfiguration(file, text, reader);
+            String digest = ConfigDigest.of(conf, reader).orElse(null);
+            add(file, ServerConf.of(file, conf).withDigest(digest), conf, origin);
+        }
+    }
+
+    private static ConfBlock parseConfiguration(String file, String text, ConfReader reader) throws ConfException {
+        try {
+            return reader.read(file, text);
+        } catch (ConfException e) {
+            if (DEPLOYMENT_FILE_NAME.matcher(file).matches()) {
+                throw new ConfException(
+                        file,
+                        "there is no configuration of a nats-server here. `import` takes ConfigMaps and pods of"
+                                + " Kubernetes, values of the official Helm chart, and compose files.");
+            }
+            throw e;
+        }
+    }
+
+    private void readDeployedServer(String file, Deployment.Started server, Origin origin) throws ConfException {
+        String key = file + "/" + server.name();
+        String configFile = server.path() == null ? null : locateConfiguration(file, server);
+        ConfReader reader = createReader(server.texts(), server.environment());
+        String location = Objects.requireNonNullElse(configFile, key);
+        String text = configFile == null ? Objects.requireNonNullElse(server.text(), "") : readText(configFile);
+        ConfBlock conf = reader.read(location, text);
+        server.over(conf, file);
+        add(key, ServerConf.of(location, server.name(), conf).on(server.release()), conf, origin);
+    }
+
+    private void add(String key, ServerConf server, ConfBlock conf, Origin origin) {
+        read.put(key, server);
+        if (origin == Origin.NAMED_BY_USER || ServerConf.runs(conf)) {
+            running.add(key);
         }
     }
 
     /**
-     * Reads a configuration, or a file that starts servers.
+     * Creates a reader that prefers the files and variables of a deployment to those of this machine.
      *
-     * @param named whether a person named the file; one of a directory need not be for servers at all
+     * @param texts the content of embedded files, by file name
      */
-    private void read(String file, ConfReader reader, boolean named) throws ConfException {
-        String text = required(file);
-        if (named && text.isBlank()) {
-            throw new ConfException(file, "the file is empty. Copy it from the host of the server again.");
-        }
-        List<Deployment.Started> started = Deployment.in(file, text, cluster);
-        if (started == null) {
-            boolean starting = STARTING.matcher(file).matches();
-            if (named || !starting) {
-                ConfBlock conf;
-                try {
-                    conf = reader.read(file, text);
-                } catch (ConfException e) {
-                    throw !starting
-                            ? e
-                            : new ConfException(
-                                    file,
-                                    "there is no configuration of a nats-server here. `import` takes ConfigMaps and pods of"
-                                            + " Kubernetes, values of the official Helm chart, and compose files.");
-                }
-                String digest = ConfigDigest.of(conf, reader).orElse(null);
-                read.put(file, ServerConf.of(file, conf).withDigest(digest));
-                if (named || ServerConf.runs(conf)) {
-                    running.add(file);
-                }
-            }
-            return;
-        }
-        for (Deployment.Started server : started) {
-            String path = server.path() == null ? null : beside(file, server);
-            ConfReader own = reader(server.texts(), server.environment());
-            String place = path == null ? file + "/" + server.name() : path;
-            String written = path == null ? Objects.requireNonNullElse(server.text(), "") : required(path);
-            ConfBlock conf = own.read(place, written);
-            server.over(conf, file);
-            read.put(
-                    file + "/" + server.name(),
-                    ServerConf.of(place, server.name(), conf).on(server.release()));
-            if (named || ServerConf.runs(conf)) {
-                running.add(file + "/" + server.name());
-            }
-        }
-    }
-
-    private ConfReader reader(Map<String, String> texts, Map<String, String> environment) {
+    private ConfReader createReader(Map<String, String> texts, Map<String, String> environment) {
         var reader = new ConfReader(
                 path -> {
                     String text = texts.get(path.substring(path.lastIndexOf('/') + 1));
-                    return text == null ? text(path) : text;
+                    return text == null ? readInclude(path) : text;
                 },
                 name -> environment.getOrDefault(name, console.environment().get(name)));
         readers.add(reader);
         return reader;
     }
 
-    /** The configuration that a file of another kind names: where that says, or else beside it. */
-    private String beside(String file, Deployment.Started server) throws ConfException {
+    /** Finds the configuration that a deployment file refers to: at that path, or else beside the deployment file. */
+    private String locateConfiguration(String file, Deployment.Started server) throws ConfException {
         String path = Objects.requireNonNull(server.path());
         String directory = file.substring(0, file.lastIndexOf('/') + 1);
-        for (String place : List.of(
+        for (String candidate : List.of(
                 path.startsWith("/") ? path : directory + path.replaceFirst("^(\\./)+", ""),
                 directory + path.substring(path.lastIndexOf('/') + 1))) {
-            if (Files.isRegularFile(path(place))) {
-                included.add(normal(place));
-                return place;
+            if (Files.isRegularFile(toPath(candidate))) {
+                included.add(normalize(candidate));
+                return candidate;
             }
         }
         throw new ConfException(
@@ -241,19 +274,19 @@ public final class ConfFiles {
                         + ", which is not here. Put a copy beside this file, and import again.");
     }
 
-    private @Nullable String text(String file) throws ConfException {
-        included.add(normal(file));
-        return Files.exists(path(file)) ? required(file) : null;
+    private @Nullable String readInclude(String file) throws ConfException {
+        included.add(normalize(file));
+        return Files.exists(toPath(file)) ? readText(file) : null;
     }
 
-    private static String required(String file) throws ConfException {
+    private static String readText(String file) throws ConfException {
         try {
-            byte[] bytes = InputFile.read(path(file), LARGEST);
-            String code = encoding(bytes);
-            if (code != null) {
+            byte[] bytes = InputFile.read(toPath(file), MAX_FILE_BYTES);
+            String encoding = detectUnsupportedEncoding(bytes);
+            if (encoding != null) {
                 throw new ConfException(
                         file,
-                        "the file is saved as " + code + ", which nats-server cannot read. Save it as UTF-8 without"
+                        "the file is saved as " + encoding + ", which nats-server cannot read. Save it as UTF-8 without"
                                 + " a byte-order mark (BOM), and import again.");
             }
             return new String(bytes, StandardCharsets.UTF_8);
@@ -262,14 +295,21 @@ public final class ConfFiles {
         }
     }
 
-    /** An encoding that no nats-server reads (2.9 to 2.15), as Windows saves texts; null if it is another one. */
-    private static @Nullable String encoding(byte[] bytes) {
-        int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
-        boolean wide = first == 0xfeff || first == 0xfffe || (first != 0 && ((first & 0xff) == 0 || first >> 8 == 0));
-        return wide ? "UTF-16" : first == 0xefbb ? "UTF-8 with a byte-order mark (BOM)" : null;
+    /** Detects the encodings that Windows editors write and nats-server cannot read (2.9 to 2.15); null for others. */
+    private static @Nullable String detectUnsupportedEncoding(byte[] bytes) {
+        if (bytes.length < 2) {
+            return null;
+        }
+        int firstTwoBytes = (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
+        boolean hasUtf16Mark = firstTwoBytes == 0xfeff || firstTwoBytes == 0xfffe;
+        boolean isUtf16Ascii = (bytes[0] == 0) != (bytes[1] == 0);
+        if (hasUtf16Mark || isUtf16Ascii) {
+            return "UTF-16";
+        }
+        return firstTwoBytes == 0xefbb ? "UTF-8 with a byte-order mark (BOM)" : null;
     }
 
-    private static Path path(String file) throws ConfException {
+    private static Path toPath(String file) throws ConfException {
         try {
             return InputFile.path(file);
         } catch (InputFile.Unreadable e) {
@@ -277,32 +317,32 @@ public final class ConfFiles {
         }
     }
 
-    private static String normal(String file) {
+    private static String normalize(String file) {
         return Path.of(file).toAbsolutePath().normalize().toString();
     }
 
-    private List<String> inside(Path directory) throws ConfException {
-        var running = new ArrayList<String>();
-        for (String file : configurations(directory)) {
-            Matcher reserve = RESERVE.matcher(file);
-            if (reserve.find()) {
+    private List<String> listWithoutStandbys(Path directory) throws ConfException {
+        var files = new ArrayList<String>();
+        for (String file : listCandidates(directory)) {
+            Matcher standby = STANDBY_FILE.matcher(file);
+            if (standby.find()) {
                 console.say("skipped " + file
                         + ": its server runs only after a loss; the topology declares it under `"
-                        + reserve.group(1).replace('-', '_') + "`.");
+                        + standby.group(1).replace('-', '_') + "`.");
             } else {
-                running.add(file);
+                files.add(file);
             }
         }
-        return running;
+        return files;
     }
 
-    private static List<String> configurations(Path directory) throws ConfException {
-        try (Stream<Path> files = Files.walk(directory, DEEPEST)) {
+    private static List<String> listCandidates(Path directory) throws ConfException {
+        try (Stream<Path> files = Files.walk(directory, MAX_DIRECTORY_DEPTH)) {
             return files.filter(Files::isRegularFile)
                     .map(Path::toString)
                     .filter(f -> f.matches(".*\\.(conf|cfg|config)")
-                            || STARTING.matcher(f).matches())
-                    .limit(MOST)
+                            || DEPLOYMENT_FILE_NAME.matcher(f).matches())
+                    .limit(MAX_FILES)
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException e) {

@@ -3,9 +3,9 @@ package io.stretchc.application.importer;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.DiagnosticReporter;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveCluster;
-import io.stretchc.application.session.Reporter;
 import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.application.session.SourceText;
@@ -16,6 +16,7 @@ import io.stretchc.cluster.observe.Expected;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -26,6 +27,7 @@ import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.StreamConf;
 import io.stretchc.importer.TopologyImport;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.OwnerOnly;
@@ -37,43 +39,47 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a topology from running servers, and lists the settings that the topology does not reproduce. */
+/** Creates a topology from running servers, and lists the settings that the topology does not reproduce. */
 public record ImportRun(Console console) {
     /**
      * Writes the topology.
      *
-     * @param cluster the cluster to take where the files are those of several; null for the only one
-     * @param version the release that runs; null for that of the snapshot, or else the newest of 2.12
-     * @param snapshot a file that {@code observe} wrote; null to observe the live cluster, or to use the files alone
-     * @param connection how to log in to the live cluster. Without a snapshot, the cluster is observed if there are no
-     * files or if a login is given
+     * @param cluster the cluster to select if the files describe several; null for the only one
+     * @param version the running version; null for that of the snapshot, or else the newest of 2.12
+     * @param snapshotFile a file that {@code observe} wrote; null to observe the live cluster, or to use only the files
+     * @param connection the options for the live cluster. Without a snapshot, the cluster is observed if there are no
+     *     files or if any option is given
      * @param output the file to write, or {@code -}
-     * @param secrets the directory to write for the secrets; null to write none
+     * @param secrets the directory to create for the secrets; null to write none
      */
     public ExitCode run(
             List<String> files,
             @Nullable String cluster,
             @Nullable ServerVersion version,
-            @Nullable String snapshot,
+            @Nullable String snapshotFile,
             Connection connection,
             String output,
             @Nullable String secrets)
             throws QueryFault, CredentialsException {
-        boolean live = snapshot == null && (files.isEmpty() || !connection.equals(Connection.NONE));
-        ClusterSnapshot seen =
-                live ? observe(connection, cluster) : snapshot == null ? null : SnapshotFile.read(snapshot, console);
-        if (seen != null && files.isEmpty()) {
-            ReportedServers.silent(seen)
+        ClusterSnapshot observed = null;
+        if (snapshotFile != null) {
+            observed = SnapshotFile.read(snapshotFile, console);
+        } else if (files.isEmpty() || !connection.equals(Connection.NONE)) {
+            observed = observe(connection, cluster);
+        }
+        if (observed != null && files.isEmpty()) {
+            ReportedServers.findUnreported(observed)
                     .forEach(s -> console.say("skipped " + Messages.plain(s)
                             + ": it reports no settings, most likely because it does not run."));
         }
         try {
-            List<ServerConf> servers = files.isEmpty() && seen != null
-                    ? ConfFiles.of(cluster, ReportedServers.of(seen), console)
+            List<ServerConf> servers = files.isEmpty() && observed != null
+                    ? ConfFiles.selectCluster(cluster, ReportedServers.readForImport(observed), console)
                     : ConfFiles.read(files, cluster, console);
             List<String> clusters = TopologyImport.clusters(servers);
             if (clusters.size() > 1 || (cluster != null && !clusters.contains(cluster))) {
@@ -90,33 +96,41 @@ public record ImportRun(Console console) {
                                         servers.stream().map(ServerConf::name).toList())
                                 + " are in no cluster, so each has a topology of its own; import one file at a time.");
             }
-            if (seen != null) {
-                ReportedServers.unlike(servers, seen).forEach(console::say);
+            if (observed != null) {
+                ReportedServers.unlike(servers, observed).forEach(console::say);
             }
-            ServerVersion runs = Stream.of(
-                            Stream.ofNullable(version),
-                            Stream.ofNullable(seen)
-                                    .flatMap(s -> s.servers().stream())
-                                    .map(ServerState::version),
-                            servers.stream().flatMap(s -> Stream.ofNullable(s.release())))
-                    .flatMap(v -> v)
-                    .findFirst()
-                    .orElse(null);
-            List<StreamConf> streams = seen == null
-                    ? List.of()
-                    : seen.streams().stream()
-                            .filter(s -> !s.name().startsWith("$")) // those that nats-server makes for MQTT
-                            .map(s -> new StreamConf(
-                                    s.account(),
-                                    StreamRequest.settings(s.config().redacted().json()),
-                                    s.now().leader() == null
-                                            ? null
-                                            : s.now().leader().text()))
-                            .toList();
-            return write(servers, TopologyImport.of(servers, runs, streams), output, secrets);
+            ServerVersion runningVersion =
+                    version != null ? version : detectVersion(observed, servers).orElse(null);
+            List<StreamConf> streams = observed == null ? List.of() : importStreams(observed);
+            return write(servers, TopologyImport.of(servers, runningVersion, streams), output, secrets);
         } catch (ConfException e) {
             return console.end(ExitCode.INVALID, e.getMessage());
         }
+    }
+
+    /** Takes the version from the snapshot, or else from a deployment file. */
+    private static Optional<ServerVersion> detectVersion(
+            @Nullable ClusterSnapshot snapshotFile, List<ServerConf> servers) {
+        Stream<ServerVersion> observed = snapshotFile == null
+                ? Stream.empty()
+                : snapshotFile.servers().stream().map(ServerState::version);
+        Stream<ServerVersion> deployed = servers.stream().flatMap(server -> Stream.ofNullable(server.release()));
+        return Stream.concat(observed, deployed).findFirst();
+    }
+
+    private static List<StreamConf> importStreams(ClusterSnapshot snapshotFile) {
+        return snapshotFile.streams().stream()
+                .filter(stream -> !stream.name().startsWith("$")) // nats-server creates these for MQTT
+                .map(ImportRun::toStreamConf)
+                .toList();
+    }
+
+    private static StreamConf toStreamConf(StreamState stream) {
+        ServerName leader = stream.now().leader();
+        return new StreamConf(
+                stream.account(),
+                StreamRequest.settings(stream.config().redacted().json()),
+                leader == null ? null : leader.text());
     }
 
     private ClusterSnapshot observe(Connection connection, @Nullable String cluster)
@@ -127,43 +141,46 @@ public record ImportRun(Console console) {
     }
 
     private ExitCode write(
-            List<ServerConf> servers, TopologyImport.Imported made, String output, @Nullable String secrets) {
+            List<ServerConf> servers, TopologyImport.Imported imported, String output, @Nullable String secrets) {
         if (output.equals("-")) {
-            console.print(made.text());
+            console.print(imported.text());
         } else {
             try {
-                Files.writeString(Path.of(output), made.text(), StandardOpenOption.CREATE_NEW);
+                Files.writeString(Path.of(output), imported.text(), StandardOpenOption.CREATE_NEW);
                 console.say("wrote " + output + "; next: stretchc validate " + output);
             } catch (IOException | InvalidPathException e) {
                 throw CommandExitException.unwritten(output, e);
             }
         }
         String name = output.equals("-") ? "topology" : output;
-        CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, name, made.text(), null);
-        var loaded = new TopologyLoader.Loaded(new SourceText(name, made.text(), List.of()), checked);
+        CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, name, imported.text(), null);
+        var loaded = new TopologyLoader.Loaded(new SourceText(name, imported.text(), List.of()), checked);
         ResolvedTopology topology = checked.topology();
         if (checked.failed() || topology == null) {
-            console.err().print(Reporter.render(List.of(loaded), Reporter.Format.text, console.messages()));
+            console.err()
+                    .print(DiagnosticReporter.render(
+                            List.of(loaded), DiagnosticReporter.Format.text, console.messageScreen()));
             console.say("Correct these errors in the topology first.");
             return ExitCode.DIFFERENT;
         }
         var compiler = new ConfigCompiler(Resources.templates());
-        SecretFiles needed = SecretFiles.of(made, servers, topology.backbone(), compiler);
+        SecretFiles secretFiles = SecretFiles.of(imported, servers, topology.backbone(), compiler);
         if (secrets != null) {
             try {
-                write(needed, Path.of(secrets));
+                writeSecrets(secretFiles, Path.of(secrets));
             } catch (IOException | InvalidPathException e) {
                 throw CommandExitException.unwritten(secrets, e);
             }
         }
         var comparison = new ConfComparison(compiler, Resources.reloads(), variable -> null);
         List<ServerChange> changes = comparison.servers(servers, topology);
-        console.err().print(ImportText.render(changes, servers, made, needed, secrets, console.messages()));
-        boolean same = changes.stream().allMatch(c -> c.settings().isEmpty());
-        return same && made.untold().isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
+        console.err()
+                .print(ImportText.render(changes, servers, imported, secretFiles, secrets, console.messageScreen()));
+        boolean isReproduced = changes.stream().allMatch(c -> c.settings().isEmpty());
+        return isReproduced && imported.untold().isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
-    private static void write(SecretFiles secrets, Path directory) throws IOException {
+    private static void writeSecrets(SecretFiles secrets, Path directory) throws IOException {
         Files.createDirectory(directory, OwnerOnly.directory());
         for (Map.Entry<String, String> file : secrets.texts().entrySet()) {
             Path path = directory.resolve(file.getKey().replaceFirst(".*/", ""));

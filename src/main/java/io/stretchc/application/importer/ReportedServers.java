@@ -13,16 +13,17 @@ import io.stretchc.importer.ServerConf;
 import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The settings that the servers of a cluster report, as configurations. */
+/** Turns the settings that servers report in a snapshot into configurations. */
 public final class ReportedServers {
     private ReportedServers() {}
 
-    /** The servers that reported their settings; at least one. Fails if the snapshot has none. */
-    static List<ServerConf> of(ClusterSnapshot seen) {
-        List<ServerConf> servers = all(seen);
-        // every server has these
+    /** Returns the reported configurations without built-in accounts. Ends the command if the snapshot has none. */
+    static List<ServerConf> readForImport(ClusterSnapshot snapshot) {
+        List<ServerConf> servers = readAll(snapshot);
+        // Accounts such as $G exist on every server without being configured.
         servers.forEach(s -> s.meaning().block("accounts").keySet().removeIf(n -> n.startsWith("$")));
         if (servers.isEmpty()) {
             throw new CommandExitException(
@@ -33,14 +34,14 @@ public final class ReportedServers {
         return servers;
     }
 
-    /** The servers that reported their settings. */
-    static List<ServerConf> all(ClusterSnapshot seen) {
+    /** Returns the configuration of each server that reported its settings. */
+    static List<ServerConf> readAll(ClusterSnapshot snapshot) {
         var servers = new ArrayList<ServerConf>();
-        for (ServerState server : seen.members()) {
+        for (ServerState server : snapshot.members()) {
             String settings = server.now().settings();
             if (settings != null) {
                 ConfBlock conf = StreamRequest.settings(settings);
-                accounts(seen, conf);
+                addOperatorAccounts(snapshot, conf);
                 servers.add(ServerConf.reported(conf));
             }
         }
@@ -48,46 +49,49 @@ public final class ReportedServers {
     }
 
     /**
-     * Says which servers run with other settings than these files have: their command lines set them, or the files are not those
-     * that they read.
+     * Describes the servers whose running settings differ from their files. Either the command line sets them, or the
+     * server reads another file.
      */
-    public static List<String> unlike(List<ServerConf> files, ClusterSnapshot seen) {
-        var sentences = new ArrayList<String>();
-        for (ServerConf told : all(seen)) {
-            files.stream()
-                    .filter(f -> f.name().equals(told.name()) && !f.reported())
-                    .findFirst()
-                    .ifPresent(f -> {
-                        List<String> names = ConfComparison.told(told, f.meaning());
-                        if (!names.isEmpty()) {
-                            sentences.add(
-                                    Messages.of(told.name()) + " runs with another value of " + Messages.all(names)
-                                            + " than " + f.file()
-                                            + " has. Its command line may set it; or it reads another file.");
-                        }
-                    });
+    public static List<String> unlike(List<ServerConf> files, ClusterSnapshot snapshot) {
+        var messages = new ArrayList<String>();
+        for (ServerConf reported : readAll(snapshot)) {
+            Optional<ServerConf> file = files.stream()
+                    .filter(conf -> conf.name().equals(reported.name()) && !conf.reported())
+                    .findFirst();
+            if (file.isEmpty()) {
+                continue;
+            }
+            List<String> settings = ConfComparison.told(reported, file.get().meaning());
+            if (!settings.isEmpty()) {
+                messages.add(Messages.of(reported.name()) + " runs with another value of " + Messages.all(settings)
+                        + " than " + file.get().file()
+                        + " has. Its command line may set it; or it reads another file.");
+            }
         }
-        return sentences;
+        return messages;
     }
 
-    /** Members of the meta group that reported no settings, most likely because they do not run. */
-    static List<String> silent(ClusterSnapshot seen) {
-        return seen.meta().members().stream()
-                .filter(m -> seen.members().stream()
+    /** Returns the members of the meta group that reported no settings, most likely because they are not running. */
+    static List<String> findUnreported(ClusterSnapshot snapshot) {
+        return snapshot.meta().members().stream()
+                .filter(m -> snapshot.members().stream()
                         .noneMatch(s -> m.is(s.name()) && s.now().settings() != null))
                 .map(Member::label)
                 .toList();
     }
 
-    /** Adds the accounts that have streams or leaf nodes, where an operator decides on them and the server reports none. */
-    private static void accounts(ClusterSnapshot seen, ConfBlock conf) {
+    /**
+     * In operator mode a server reports no accounts. Adds those that have streams or leaf nodes, and the system
+     * account.
+     */
+    private static void addOperatorAccounts(ClusterSnapshot snapshot, ConfBlock conf) {
         ConfBlock accounts = conf.block("accounts");
         String system = conf.text("system_account");
         if (accounts.isEmpty()) {
             var account = new ConfBlock();
             account.put("jetstream", true, null);
             Stream.concat(
-                            seen.streams().stream().map(StreamState::account),
+                            snapshot.streams().stream().map(StreamState::account),
                             conf.block("leafnodes").list("remotes").stream()
                                     .map(r -> String.valueOf(((ConfBlock) r).get("account"))))
                     .sorted()

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -41,17 +42,20 @@ public final class RunningSettings {
      *
      * @param files the configuration files of the servers; empty to compare only the settings that servers report
      */
-    public static Configurations of(LiveTopology topology, ClusterSnapshot seen, List<String> files, Console console) {
+    public static Configurations of(
+            LiveTopology topology, ClusterSnapshot snapshot, List<String> files, Console console) {
         try {
             List<ServerConf> running = files.isEmpty()
-                    ? ReportedServers.all(seen)
+                    ? ReportedServers.readAll(snapshot)
                     : ConfFiles.read(files, topology.topology().backbone().name(), console);
-            var who = new MembershipView(topology.topology().backbone(), seen); // tells a server from its stand-in
-            Set<ServerModel> there =
-                    who.answering().stream().flatMap(s -> who.model(s).stream()).collect(Collectors.toSet());
+            var membership = new MembershipView(
+                    topology.topology().backbone(), snapshot); // distinguishes a server from its stand-in
+            Set<ServerModel> reachable = membership.answering().stream()
+                    .flatMap(s -> membership.model(s).stream())
+                    .collect(Collectors.toSet());
             return new Configurations(
-                    ExpectedDigests.of(topology, seen, console, s -> true),
-                    differences(topology, there::contains, running, console),
+                    ExpectedDigests.of(topology, snapshot, console, s -> true),
+                    findDifferences(topology, reachable::contains, running, console),
                     !files.isEmpty());
         } catch (ConfException e) {
             throw new CommandExitException(ExitCode.INVALID, e.getMessage());
@@ -59,45 +63,42 @@ public final class RunningSettings {
     }
 
     /**
-     * Says in what one server differs from its compiled configuration; empty if in nothing that can be seen. Its tags do not count: it
-     * may keep some that streams still need.
+     * Describes how one server differs from its compiled configuration; empty if no difference is observable. Tags are
+     * ignored, since a server may keep some that streams still need.
      */
     public static Optional<String> unlike(
-            LiveTopology topology, ClusterSnapshot seen, ServerName name, Console console) {
+            LiveTopology topology, ClusterSnapshot snapshot, ServerName name, Console console) {
         ClusterModel cluster = topology.topology().backbone();
-        ServerState server = seen.server(name).orElse(null);
+        ServerState server = snapshot.server(name).orElse(null);
         ServerModel model = cluster.server(name).orElse(null);
         if (server == null
                 || model == null
                 || topology.topology().source().accepted().contains(Invariant.IV108.name())) {
             return Optional.empty();
         }
-        List<ServerConf> running = ReportedServers.all(seen).stream()
+        List<ServerConf> running = ReportedServers.readAll(snapshot).stream()
                 .filter(s -> s.name().equals(name.text()))
                 .toList();
         try {
             var names = new ArrayList<>(
-                    differences(topology, model::equals, running, console).getOrDefault(name, List.of()));
+                    findDifferences(topology, model::equals, running, console).getOrDefault(name, List.of()));
             names.remove("server_tags");
-            boolean tagged = Tag.same(server.tags(), model.tags());
-            return new Configurations(
-                            tagged
-                                    ? ExpectedDigests.of(topology, seen, console, model::equals)
-                                    : Collections.emptySortedMap(),
-                            Map.of(name, names),
-                            false)
-                    .unlike(model, server);
+            // The digest covers the tags, so it can be compared only if they match.
+            SortedMap<String, String> digests = Tag.same(server.tags(), model.tags())
+                    ? ExpectedDigests.of(topology, snapshot, console, model::equals)
+                    : Collections.emptySortedMap();
+            return new Configurations(digests, Map.of(name, names), false).unlike(model, server);
         } catch (ConfException e) {
-            return Optional.empty(); // a file of a lab that is gone
+            return Optional.empty(); // a configuration file of the lab is missing
         }
     }
 
-    /** The settings in which servers differ from their configurations. What those of a lab report is compared with its files. */
-    private static Map<ServerName, List<String>> differences(
+    /** Returns the names of the settings in which each server differs from its expected configuration. */
+    private static Map<ServerName, List<String>> findDifferences(
             LiveTopology topology, Predicate<ServerModel> servers, List<ServerConf> running, Console console)
             throws ConfException {
         if (topology.localCluster().isPresent() && running.stream().allMatch(ServerConf::reported)) {
-            return inLab(topology.localCluster().get(), running, console);
+            return findDifferencesInLab(topology.localCluster().get(), running, console);
         }
         var comparison = new ConfComparison(
                 new ConfigCompiler(Resources.templates()), Resources.reloads(), console.environment()::get);
@@ -116,16 +117,16 @@ public final class RunningSettings {
      * Compares with the configurations of the lab: the compiled ones with addresses of this machine. A stand-in has the
      * name of the server that it replaces, so the configuration with fewer differences counts.
      */
-    private static Map<ServerName, List<String>> inLab(LocalCluster lab, List<ServerConf> running, Console console)
-            throws ConfException {
+    private static Map<ServerName, List<String>> findDifferencesInLab(
+            LocalCluster lab, List<ServerConf> running, Console console) throws ConfException {
         var differences = new HashMap<ServerName, List<String>>();
         for (LocalServer server : lab.servers()) {
-            for (ServerConf told : running) {
-                if (told.name().equals(server.name().text())) {
+            for (ServerConf reported : running) {
+                if (reported.name().equals(server.name().text())) {
                     ServerConf file = ConfFiles.read(
                                     List.of(server.configuration().toString()), null, console)
                             .get(0);
-                    List<String> names = ConfComparison.told(told, file.meaning());
+                    List<String> names = ConfComparison.told(reported, file.meaning());
                     differences.merge(server.name(), names, (one, other) -> one.size() <= other.size() ? one : other);
                 }
             }

@@ -4,21 +4,21 @@ import io.stretchc.language.diag.Messages;
 import java.nio.file.FileAlreadyExistsException;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a command, as after a file that cannot be used. The message is a sentence that says what to do. */
+/** Ends a command with an exit code, for example because a file is unusable. The message includes the remedy. */
 public final class CommandExitException extends RuntimeException {
     private final ExitCode exit;
 
     /**
-     * Ends a command.
+     * Creates the exception.
      *
-     * @param why null when it was printed, as the findings about a topology are
+     * @param message null if the reason has been printed already, as the diagnostics of a topology are
      */
-    public CommandExitException(ExitCode exit, @Nullable String why) {
-        super(why);
+    public CommandExitException(ExitCode exit, @Nullable String message) {
+        super(message);
         this.exit = exit;
     }
 
-    /** Ends a command that should make a file or a directory, and could not. */
+    /** Creates the exception for a file or directory that could not be written. */
     public static CommandExitException unwritten(@Nullable Object file, Exception reason) {
         String name = Messages.of(String.valueOf(file));
         return reason instanceof FileAlreadyExistsException
@@ -28,7 +28,6 @@ public final class CommandExitException extends RuntimeException {
                         name + " cannot be written; check the directory, its permissions and the free space.");
     }
 
-    /** The exit code of the command. */
     public ExitCode exit() {
         return exit;
     }

@@ -16,16 +16,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input and the output streams of a command.
+ * The environment of a command: its streams, variables, labs and clock.
  *
  * @param out the stream for results
  * @param err the stream for progress and messages
- * @param in the stream that {@code -} stands for
- * @param terminal which of the two output streams is a terminal
+ * @param in the stream that the file name {@code -} stands for
+ * @param terminal which of the two output streams are terminals
  * @param colour which of the two may use colours
  * @param localClusters the labs of this machine
- * @param clock the time that the command goes by
- * @param waiting the line that says what the command waits for
+ * @param waitIndicator shows what the command is waiting for
  */
 public record Console(
         PrintWriter out,
@@ -36,8 +35,10 @@ public record Console(
         Terminal colour,
         LocalClusters localClusters,
         Clock clock,
-        Waiting waiting)
+        WaitIndicator waitIndicator)
         implements ProgressListener {
+    private static final int MAX_ANSWER_BYTES = 256;
+
     public Console(
             PrintWriter out,
             PrintWriter err,
@@ -47,73 +48,82 @@ public record Console(
             Terminal colour,
             LocalClusters localClusters,
             Clock clock) {
-        this(out, err, in, environment, terminal, colour, localClusters, clock, new Waiting(out, err, terminal, clock));
+        this(
+                out,
+                err,
+                in,
+                environment,
+                terminal,
+                colour,
+                localClusters,
+                clock,
+                new WaitIndicator(out, err, terminal, clock));
     }
 
-    /** Keeps the line up to date that says what the command waits for. */
-    public Console alive() {
-        Threads.start("waiting", waiting::keep);
+    /** Starts a thread that keeps the wait indicator up to date, and returns this console. */
+    public Console startWaitIndicator() {
+        Threads.start("waiting", waitIndicator::refreshForever);
         return this;
     }
 
-    /** What results are shown on. */
+    /** Returns the width and colour support of the result stream. */
     public Screen screen() {
         return new Screen(terminal.out() ? terminal.columns() : 0, colour.out());
     }
 
-    /** What messages are shown on. */
-    public Screen messages() {
+    /** Returns the width and colour support of the message stream. */
+    public Screen messageScreen() {
         return new Screen(terminal.err() ? terminal.columns() : 0, colour.err());
     }
 
     /** The stream for messages. Results printed so far are flushed first, since a terminal shows both. */
     @Override
     public PrintWriter err() {
-        waiting.end();
+        waitIndicator.clear();
         out.flush();
         return err;
     }
 
-    /** Prints a line for a person. */
+    /** Prints a message, wrapped to the width of the terminal. */
     @Override
     public void say(@Nullable String line) {
-        err().println(messages().lines(String.valueOf(line)));
+        err().println(messageScreen().lines(String.valueOf(line)));
     }
 
-    /** Says what the command waits for from now on, until there is something else to say. */
+    /** Sets what the command is waiting for, until the next output. */
     @Override
     public void waits(String what) {
         waits(() -> what);
     }
 
     /**
-     * Says what the command waits for, with figures that change.
+     * Sets what the command is waiting for, with a text that changes.
      *
-     * @param what is called on any thread
+     * @param what may be called on any thread
      */
     public void waits(Supplier<String> what) {
-        waiting.on(what);
+        waitIndicator.waitFor(what);
     }
 
-    /** Waits; an interruption ends the command. */
-    public void pause(Duration time) {
+    /** Sleeps. An interruption ends the command. */
+    public void pause(Duration duration) {
         try {
-            clock.pause(time);
+            clock.pause(duration);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandExitException(ExitCode.STOPPED, "interrupted.");
         }
     }
 
-    /** Says why a command ends as it does. */
-    public ExitCode end(ExitCode exit, @Nullable String why) {
-        say("stretchc: " + why);
+    /** Prints an error message, and returns the exit code for the caller to return. */
+    public ExitCode end(ExitCode exit, @Nullable String message) {
+        say("stretchc: " + message);
         return exit;
     }
 
     /** Prints a part of the result. */
     public void print(String text) {
-        waiting.end();
+        waitIndicator.clear();
         out.print(text);
     }
 
@@ -122,40 +132,40 @@ public record Console(
         print(line + System.lineSeparator());
     }
 
-    /** Returns whether a person reads both streams, and so can be asked. */
+    /** Returns whether both streams are terminals, so that the operator can be prompted. */
     public boolean asks() {
         return terminal.out() && terminal.err();
     }
 
-    /** Asks a person, and returns the answer; empty without one. */
+    /** Prompts the operator, and returns the answer; empty if there is no input. */
     public String ask(String question) {
-        err().print(messages().lines(question));
+        err().print(messageScreen().lines(question));
         err().flush();
-        waiting.asked(true);
+        waitIndicator.suspend();
         var bytes = new ByteArrayOutputStream();
         try {
-            for (int b = in.read(); b >= 0 && b != '\n' && bytes.size() < 256; b = in.read()) {
+            for (int b = in.read(); b >= 0 && b != '\n' && bytes.size() < MAX_ANSWER_BYTES; b = in.read()) {
                 bytes.write(b);
             }
         } catch (IOException e) {
             return "";
         } finally {
-            waiting.asked(false);
+            waitIndicator.resume();
         }
         return bytes.toString(StandardCharsets.UTF_8).strip();
     }
 
-    /** The same without a stream for messages. */
+    /** Returns a console that discards messages. */
     public Console quiet() {
         return to(out, new PrintWriter(Writer.nullWriter()));
     }
 
-    /** The same with other streams, which are no terminals. */
+    /** Returns a console that writes to other streams, which are not terminals. */
     public Console to(PrintWriter results, PrintWriter messages) {
         return new Console(results, messages, in, environment, Terminal.NONE, colour, localClusters, clock);
     }
 
     public Console uncoloured() {
-        return new Console(out, err, in, environment, terminal, Terminal.NONE, localClusters, clock, waiting);
+        return new Console(out, err, in, environment, terminal, Terminal.NONE, localClusters, clock, waitIndicator);
     }
 }

@@ -10,9 +10,9 @@ public enum ExitCode {
     INVALID(1),
     /** The command line is wrong. */
     USAGE(2),
-    /** There are differences, or something that should hold does not. */
+    /** There are differences, or a check has failed. */
     DIFFERENT(3),
-    /** The command refused to act or to go on. */
+    /** The command refused to start or to continue. */
     REFUSED(4),
     /** Stopped part-way; the same command resumes. */
     STOPPED(5),
@@ -27,9 +27,15 @@ public enum ExitCode {
         this.number = number;
     }
 
-    /** The exit code of a fault. */
-    public static ExitCode of(StretchcException fault) {
-        return valueOf(fault.kind().name());
+    /** Returns the exit code for the kind of an exception. */
+    public static ExitCode of(StretchcException exception) {
+        return switch (exception.kind()) {
+            case INVALID -> INVALID;
+            case USAGE -> USAGE;
+            case REFUSED -> REFUSED;
+            case STOPPED -> STOPPED;
+            case UNREACHABLE -> UNREACHABLE;
+        };
     }
 
     /** The number that the process exits with. */

@@ -19,20 +19,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Digests of the configurations that the servers of a backbone should run with, by file. */
+/** Computes the configuration digests that the servers of a backbone should report, by configuration file. */
 public final class ExpectedDigests {
     private ExpectedDigests() {}
 
-    /** Those of some servers. Those of a lab are the compiled ones, adapted to this machine. */
+    /** Returns the digests of the selected servers. For a lab, returns those of all its own configuration files. */
     public static SortedMap<String, String> of(
-            LiveTopology topology, ClusterSnapshot seen, Console console, Predicate<ServerModel> servers) {
+            LiveTopology topology, ClusterSnapshot snapshot, Console console, Predicate<ServerModel> servers) {
         return topology.localCluster()
                 .map(ExpectedDigests::ofLab)
-                .orElseGet(() -> compiled(topology.topology().backbone(), seen, console, servers));
+                .orElseGet(() -> ofCompiled(topology.topology().backbone(), snapshot, console, servers));
     }
 
-    private static SortedMap<String, String> compiled(
-            ClusterModel cluster, ClusterSnapshot seen, Console console, Predicate<ServerModel> servers) {
+    private static SortedMap<String, String> ofCompiled(
+            ClusterModel cluster, ClusterSnapshot snapshot, Console console, Predicate<ServerModel> servers) {
         var compiler = new ConfigCompiler(Resources.templates());
         String accounts = compiler.accounts(cluster).text();
         var digests = new TreeMap<String, String>();
@@ -41,21 +41,26 @@ public final class ExpectedDigests {
                     .ifPresent(d -> digests.put(
                             file.path().substring(cluster.directory().length() + 1), d));
         }
-        List<ServerModel> others = cluster.servers().stream()
+        // A server that runs as a pod of the Helm chart has a different but equivalent configuration.
+        List<ServerModel> mismatched = cluster.servers().stream()
                 .filter(servers)
-                .filter(s -> runs(s, seen)
-                        .filter(d -> !d.equals(digests.get(s.file())))
+                .filter(server -> reportedDigest(server, snapshot)
+                        .filter(digest -> !digest.equals(digests.get(server.file())))
                         .isPresent())
                 .toList();
-        Map<ServerName, String> pods =
-                others.isEmpty() ? Map.of() : PodDigests.of(cluster, compiler, console.environment()::get);
-        others.forEach(
-                s -> runs(s, seen).filter(d -> d.equals(pods.get(s.name()))).ifPresent(d -> digests.put(s.file(), d)));
+        if (!mismatched.isEmpty()) {
+            Map<ServerName, String> podDigests = PodDigests.of(cluster, compiler, console.environment()::get);
+            for (ServerModel server : mismatched) {
+                reportedDigest(server, snapshot)
+                        .filter(digest -> digest.equals(podDigests.get(server.name())))
+                        .ifPresent(digest -> digests.put(server.file(), digest));
+            }
+        }
         return digests;
     }
 
-    private static Optional<String> runs(ServerModel server, ClusterSnapshot seen) {
-        return seen.server(server.name()).map(s -> s.now().configDigest());
+    private static Optional<String> reportedDigest(ServerModel server, ClusterSnapshot snapshot) {
+        return snapshot.server(server.name()).map(s -> s.now().configDigest());
     }
 
     private static SortedMap<String, String> ofLab(LocalCluster lab) {
@@ -71,7 +76,7 @@ public final class ExpectedDigests {
                                     lab.substitutePassword(Files.readString(accounts)))
                             .ifPresent(d -> digests.put(server.role().directory() + "/" + server.name() + ".conf", d));
                 } catch (IOException e) {
-                    // left unknown, and reported as unknown
+                    // Without an entry, the digest is reported as unknown.
                 }
             }
         }

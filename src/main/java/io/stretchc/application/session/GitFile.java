@@ -8,36 +8,36 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A file of a git revision, named {@code git:REV:path}; the path is that in the repository, whatever the directory. */
+/** Reads a file of a Git revision, named {@code git:REV:path}. The path is relative to the top of the repository. */
 public final class GitFile {
     private static final String PREFIX = "git:";
 
     private GitFile() {}
 
-    static boolean named(String name) {
+    static boolean isRevisionName(String name) {
         return name.startsWith(PREFIX);
     }
 
     /** The file in the working tree that a name stands for: {@code prod.yaml} for {@code git:HEAD:prod.yaml}. */
-    public static String checkedOut(String name) {
-        return named(name) ? name.substring(name.indexOf(':', PREFIX.length()) + 1) : name;
+    public static String toWorkingTreePath(String name) {
+        return isRevisionName(name) ? name.substring(name.indexOf(':', PREFIX.length()) + 1) : name;
     }
 
     /**
      * Reads the file.
      *
-     * @throws IOException with the reason, as the end of a sentence
+     * @throws IOException with the reason as a clause for use in a message
      */
     static byte[] read(String name, int limit) throws IOException {
         String object = name.substring(PREFIX.length());
         if (object.startsWith("-") || object.indexOf(':') < 1) {
             throw new IOException("it is not of the form " + Messages.of("git:REV:path"));
         }
-        return run(List.of("cat-file", "blob", object), limit);
+        return runGit(List.of("cat-file", "blob", object), limit);
     }
 
     /** Runs Git and returns its output, which is cut one byte after the limit. */
-    static byte[] run(List<String> arguments, int limit) throws IOException {
+    static byte[] runGit(List<String> arguments, int limit) throws IOException {
         Process git;
         try {
             git = new ProcessBuilder(
@@ -54,10 +54,10 @@ public final class GitFile {
                 git.destroy();
                 return bytes;
             }
-            String words = new String(err.readNBytes(1000), StandardCharsets.UTF_8);
+            String errors = new String(err.readNBytes(1000), StandardCharsets.UTF_8);
             if (git.waitFor() != 0) {
-                String first = words.lines().findFirst().orElse("git failed");
-                throw new IOException("git says " + Messages.of(first.replaceFirst("^fatal: ", "")));
+                String firstLine = errors.lines().findFirst().orElse("git failed");
+                throw new IOException("git says " + Messages.of(firstLine.replaceFirst("^fatal: ", "")));
             }
             return bytes;
         } catch (InterruptedException e) {

@@ -24,7 +24,7 @@ public record GitHistory(List<Version> versions) {
 
     /** Reads the history. It is empty for a file outside Git, and ends early in a shallow clone. */
     public static GitHistory of(String name) {
-        if (!GitFile.named(name)) {
+        if (!GitFile.isRevisionName(name)) {
             return new GitHistory(List.of());
         }
         String[] parts = name.split(":", 3);
@@ -41,7 +41,7 @@ public record GitHistory(List<Version> versions) {
                 "--",
                 pathspec);
         try {
-            return new GitHistory(new String(GitFile.run(command, MAX_OUTPUT_BYTES), StandardCharsets.UTF_8)
+            return new GitHistory(new String(GitFile.runGit(command, MAX_OUTPUT_BYTES), StandardCharsets.UTF_8)
                     .lines()
                     .map(line -> line.split(" ", 2))
                     .map(commit -> new Version(

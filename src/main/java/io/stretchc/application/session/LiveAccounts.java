@@ -20,15 +20,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 
-/** Connections to accounts, opened when first needed or all at the same time, and then kept. */
+/** The connections to the accounts of a cluster. They are opened on first use or in advance, and kept until closed. */
 public final class LiveAccounts implements Accounts, AutoCloseable {
-    /** How many connections are made at the same time. */
-    private static final int AT_A_TIME = 8;
+    private static final int MAX_CONCURRENT_CONNECTS = 8;
 
     private final Logins logins;
     private final TreeMap<String, CompletableFuture<ClusterQuery>> queries = new TreeMap<>();
     private final TreeMap<String, Transfer> transfers = new TreeMap<>();
-    private final Map<List<String>, Greetings> heard = new HashMap<>();
+    private final Map<List<String>, Greetings> greetingsByUrls = new HashMap<>();
 
     public LiveAccounts(Logins logins) {
         this.logins = logins;
@@ -39,16 +38,16 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     }
 
     /**
-     * What is heard at the addresses of a login. Logins with the same addresses share it, so that a dead address costs its time
-     * once.
+     * Returns the INFO greetings at the addresses of a login. Logins with the same addresses share them, so that an
+     * unreachable address costs its timeout only once.
      */
     public synchronized Greetings greetings(Login login) {
-        return heard.computeIfAbsent(login.urls(), Greetings::at);
+        return greetingsByUrls.computeIfAbsent(login.urls(), Greetings::at);
     }
 
-    /** Begins to connect to these accounts, so that nobody waits for one after the other. */
+    /** Starts to connect to these accounts concurrently, and returns at once. */
     public synchronized void open(Collection<String> accounts) {
-        ExecutorService threads = Threads.pool("account", AT_A_TIME);
+        ExecutorService threads = Threads.pool("account", MAX_CONCURRENT_CONNECTS);
         for (String account : accounts) {
             Login login = logins.accounts().get(account);
             if (login != null && !queries.containsKey(account)) {
@@ -58,21 +57,21 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
                 threads.execute(() -> connect(login, greetings, query));
             }
         }
-        threads.shutdown(); // after what was begun
+        threads.shutdown(); // submitted tasks still run
     }
 
     private static void connect(Login login, Greetings greetings, CompletableFuture<ClusterQuery> query) {
         try {
-            ClusterQuery made = JnatsQuery.connect(login, greetings);
-            if (!query.complete(made)) {
-                made.close();
+            ClusterQuery connection = JnatsQuery.connect(login, greetings);
+            if (!query.complete(connection)) {
+                connection.close();
             }
         } catch (QueryFault | RuntimeException e) {
             query.completeExceptionally(e);
         }
     }
 
-    /** Says that there is no login to an account, and what would give one. */
+    /** Describes that the credentials of an account are missing, and how to provide them. */
     public String missing(String account) {
         return Messages.text(
                 "There is no login to the account `%s`: %s, or give `--account-context %s=NAME`.",
@@ -81,10 +80,10 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
                 Messages.plain(account));
     }
 
-    /** The connection to an account. After a fault, the next call connects again. */
+    /** Returns the connection to an account. After a failure, the next call connects again. */
     @Override
     public ClusterQuery query(String account) throws QueryFault {
-        login(account);
+        requireLogin(account);
         CompletableFuture<ClusterQuery> query;
         synchronized (this) {
             open(List.of(account));
@@ -96,7 +95,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
             if (query.isCompletedExceptionally()) {
                 synchronized (this) {
                     queries.remove(account, query);
-                    heard.clear(); // the servers that answered may be gone
+                    greetingsByUrls.clear(); // the servers that greeted may be gone
                 }
             }
         }
@@ -104,16 +103,16 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
 
     @Override
     public synchronized Transfer transfer(String account) throws QueryFault {
-        Transfer known = transfers.get(account);
-        if (known == null) {
-            Login login = login(account);
-            known = JnatsTransfer.connect(login, greetings(login));
-            transfers.put(account, known);
+        Transfer transfer = transfers.get(account);
+        if (transfer == null) {
+            Login login = requireLogin(account);
+            transfer = JnatsTransfer.connect(login, greetings(login));
+            transfers.put(account, transfer);
         }
-        return known;
+        return transfer;
     }
 
-    private Login login(String account) throws QueryFault {
+    private Login requireLogin(String account) throws QueryFault {
         Login login = logins.accounts().get(account);
         if (login == null) {
             throw QueryFault.login(missing(account));
@@ -124,7 +123,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     @Override
     public synchronized void close() {
         for (CompletableFuture<ClusterQuery> query : queries.values()) {
-            query.cancel(false); // the connection is closed once it is made
+            query.cancel(false); // connect() closes a connection that completes later
             if (!query.isCompletedExceptionally()) {
                 query.join().close();
             }

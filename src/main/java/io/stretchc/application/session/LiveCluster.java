@@ -17,18 +17,20 @@ import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.Logins;
 import io.stretchc.recovery.run.Clock;
 import java.util.ArrayList;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections to a cluster that stay open for repeated observations. An account that refuses the login is a gap in every observation, not a fault.
+ * Connections to a cluster that stay open for repeated observations. If an account rejects its credentials, that is a
+ * gap in every snapshot, not a failure.
  */
 public final class LiveCluster implements AutoCloseable {
     private final JnatsQuery system;
     private final Clock clock;
     private final LiveAccounts connections;
     private final TreeMap<String, ClusterQuery> accounts = new TreeMap<>();
-    private final TreeMap<String, Gap> closed = new TreeMap<>();
+    private final TreeMap<String, Gap> failedAccounts = new TreeMap<>();
     private @Nullable Observer observer;
 
     private LiveCluster(JnatsQuery system, LiveAccounts connections, Clock clock) {
@@ -53,7 +55,7 @@ public final class LiveCluster implements AutoCloseable {
             try {
                 live.accounts.put(account, connections.query(account));
             } catch (QueryFault e) {
-                live.closed.put(account, new Gap("account " + account, e.getMessage()));
+                live.failedAccounts.put(account, Gap.ofAccount(account, e.getMessage()));
             }
         }
         return live;
@@ -64,27 +66,36 @@ public final class LiveCluster implements AutoCloseable {
         return observe(expected, Timeouts.USUAL);
     }
 
-    /** Observes the cluster once, with the time limits of the first time. */
-    public ClusterSnapshot observe(Expected expected, Timeouts patience) throws QueryFault {
-        Observer at = observer == null ? new Observer(system, accounts, patience, clock::now) : observer;
-        observer = at;
-        ClusterSnapshot seen = at.observe(expected);
-        var gaps = new ArrayList<>(seen.gaps());
-        boolean all = seen.gaps().stream().noneMatch(g -> g.subject().startsWith("server "));
-        gaps.replaceAll(g -> {
-            String account = g.subject().replaceFirst("^account ", "");
-            return account.equals(g.subject()) || connections.reaches(account)
-                    ? g
-                    : new Gap(
-                            g.subject(),
-                            connections.missing(account) + " What no answering server holds in it cannot be seen.");
-        });
-        closed.forEach((account, gap) -> {
-            if (!all || !seen.members().stream().allMatch(s -> Observer.lacks(s, account))) {
+    /** Observes the cluster once. The timeouts of the first call apply to all later ones. */
+    public ClusterSnapshot observe(Expected expected, Timeouts timeouts) throws QueryFault {
+        if (observer == null) {
+            observer = new Observer(system, accounts, timeouts, clock::now);
+        }
+        ClusterSnapshot snapshot = observer.observe(expected);
+        var gaps = new ArrayList<>(snapshot.gaps());
+        gaps.replaceAll(this::explainMissingCredentials);
+        failedAccounts.forEach((account, gap) -> {
+            if (!isAbsentEverywhere(account, snapshot)) {
                 gaps.add(gap);
             }
         });
-        return new ClusterSnapshot(seen.cluster(), seen.domain(), seen.servers(), seen.meta(), seen.streams(), gaps);
+        return new ClusterSnapshot(
+                snapshot.cluster(), snapshot.domain(), snapshot.servers(), snapshot.meta(), snapshot.streams(), gaps);
+    }
+
+    private Gap explainMissingCredentials(Gap gap) {
+        return gap.account()
+                .filter(account -> !connections.reaches(account))
+                .map(account -> Gap.ofAccount(
+                        account,
+                        connections.missing(account) + " What no answering server holds in it cannot be seen."))
+                .orElse(gap);
+    }
+
+    /** Returns whether no server has the account yet, in which case the failed connection hides nothing. */
+    private static boolean isAbsentEverywhere(String account, ClusterSnapshot snapshot) {
+        return !snapshot.hasGap(Gap.Kind.SERVER)
+                && snapshot.members().stream().allMatch(server -> Observer.lacks(server, account));
     }
 
     /** The greetings at the addresses of the system account, from when the connection was made. */
@@ -92,12 +103,12 @@ public final class LiveCluster implements AutoCloseable {
         return system.greetings();
     }
 
-    /** The connection to an account, if the login succeeded. */
-    public java.util.Optional<ClusterQuery> account(String name) {
-        return java.util.Optional.ofNullable(accounts.get(name));
+    /** Returns the connection to an account; empty if it could not be opened. */
+    public Optional<ClusterQuery> account(String name) {
+        return Optional.ofNullable(accounts.get(name));
     }
 
-    /** The state that the cluster of a topology should show; without a topology, any is expected. */
+    /** Returns the cluster name and the servers that an observation should find; without a topology, anything. */
     public static Expected expected(@Nullable ResolvedTopology topology) {
         if (topology == null) {
             return Expected.NOTHING;

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes a live cluster repeatedly over connections that stay open. After a fault the next observation reconnects, since
- * the servers behind the connection may be permanently lost.
+ * Observes a live cluster repeatedly over connections that stay open. After a failure the next observation reconnects,
+ * since the servers behind the connection may be permanently lost.
  */
 public final class LiveSource implements AutoCloseable {
     private final Connection connection;
@@ -31,7 +31,7 @@ public final class LiveSource implements AutoCloseable {
         this.topology = topology;
     }
 
-    /** Observes the cluster. A split-brain ends the command, since neither side stands for the whole cluster. */
+    /** Observes the cluster. A split-brain ends the command, since neither side represents the cluster. */
     public ClusterSnapshot look() throws QueryFault, CredentialsException {
         Survey survey = survey();
         Optional<SplitBrain> split = survey.splitBrain();
@@ -49,9 +49,10 @@ public final class LiveSource implements AutoCloseable {
         try {
             Session open = session;
             if (open != null) {
-                ClusterSnapshot seen = open.cluster().observe(LiveCluster.expected(topology));
-                if (seen.servers().stream().noneMatch(ServerState::greetedOnly)) {
-                    return open.search().around(seen, open.search()::probeGiven, open.search()::probeOthers);
+                ClusterSnapshot snapshot = open.cluster().observe(LiveCluster.expected(topology));
+                if (snapshot.servers().stream().noneMatch(ServerState::greetedOnly)) {
+                    return open.search()
+                            .completeSurvey(snapshot, open.search()::probeGiven, open.search()::probeOthers);
                 }
                 close(); // the greetings are as old as the connection: a server that died since would look partitioned
             }
@@ -72,7 +73,7 @@ public final class LiveSource implements AutoCloseable {
         Greetings others = search.probeOthers(); // the wait for a dead site passes while the cluster is observed
         LiveCluster cluster = LiveCluster.connect(console.clock(), logins);
         session = new Session(cluster, search);
-        return search.around(cluster.observe(LiveCluster.expected(topology)), cluster::greetings, () -> others);
+        return search.completeSurvey(cluster.observe(LiveCluster.expected(topology)), cluster::greetings, () -> others);
     }
 
     @Override

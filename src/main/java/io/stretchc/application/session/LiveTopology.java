@@ -27,27 +27,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * A topology that a live cluster, or a snapshot of one, is compared with.
  *
- * @param topology the topology with the release that runs
- * @param declared the release that the file declares, which a lab need not run; null if it declares none
- * @param hash the hash of the content of the file
- * @param findings what {@code validate} finds in it
- * @param localCluster the lab that runs it; empty when it is not a lab of this machine
+ * @param topology the topology, resolved for the running version
+ * @param declaredVersion the version that the file declares, which a lab need not run; null if it declares none
+ * @param hash the hash of the file's content
+ * @param diagnostics the diagnostics of {@code validate}
+ * @param localCluster the lab that runs the topology, if there is one
  */
 public record LiveTopology(
         ResolvedTopology topology,
-        @Nullable ServerVersion declared,
+        @Nullable ServerVersion declaredVersion,
         String hash,
-        List<Diagnostic> findings,
+        List<Diagnostic> diagnostics,
         Optional<LocalCluster> localCluster) {
-    /** Reads a topology for its declared release; one with errors ends the command, as in all of these methods. */
+    /** Reads a topology for its declared version. As in all load methods, an invalid topology ends the command. */
     public static LiveTopology load(String file, Console console) {
         return loadFor(null, file, console);
     }
 
     /**
-     * Reads a topology for a release.
+     * Reads a topology for a version.
      *
-     * @param version the release to assume; null for the declared one
+     * @param version the version to assume; null for the declared one
      */
     public static LiveTopology loadFor(@Nullable ServerVersion version, String file, Console console) {
         CheckedTopology checked = TopologyLoader.check(console, file, version);
@@ -56,80 +56,88 @@ public record LiveTopology(
                 topology, topology.backbone().version(), checked.hash(), checked.diagnostics(), Optional.empty());
     }
 
-    /** Reads a topology to compare a live cluster with it. In a lab the topology has the release that the lab runs. */
+    /** Reads a topology and finds its lab. If there is one, the topology is resolved for the lab's oldest version. */
     public static LiveTopology load(String file, Console console, Connection connection) throws CredentialsException {
-        LiveTopology read = load(file, console);
-        Optional<LocalCluster> lab = connection.findLocalCluster(console, read.topology);
+        LiveTopology loaded = load(file, console);
+        Optional<LocalCluster> lab = connection.findLocalCluster(console, loaded.topology);
         Optional<ServerVersion> oldest =
                 lab.flatMap(l -> l.servers().stream().map(LocalServer::version).min(Comparator.naturalOrder()));
-        ServerVersion written = read.declared;
-        if (oldest.isPresent() && !oldest.get().equals(written)) {
-            if (written != null) {
+        ServerVersion declaredInFile = loaded.declaredVersion;
+        if (oldest.isPresent() && !oldest.get().equals(declaredInFile)) {
+            if (declaredInFile != null) {
                 console.say("Servers of the lab run nats-server " + oldest.get() + ", but the topology declares "
-                        + written + ". This command assumes " + oldest.get() + ".");
+                        + declaredInFile + ". This command assumes " + oldest.get() + ".");
             }
-            read = loadFor(oldest.get(), file, console);
+            loaded = loadFor(oldest.get(), file, console);
         }
-        return new LiveTopology(read.topology, written, read.hash, read.findings, lab);
+        return new LiveTopology(loaded.topology, declaredInFile, loaded.hash, loaded.diagnostics, lab);
     }
 
-    /** The same topology with the names under which rebuilt sites run now. */
-    public LiveTopology adopting(ClusterSnapshot seen) {
+    /** Returns this topology with the server names under which rebuilt sites run now. */
+    public LiveTopology adopting(ClusterSnapshot snapshot) {
         return new LiveTopology(
-                ReplacementResolver.of(topology, seen).topology(), declared, hash, findings, localCluster);
+                ReplacementResolver.of(topology, snapshot).topology(),
+                declaredVersion,
+                hash,
+                diagnostics,
+                localCluster);
     }
 
     /** Returns this topology with further standby servers. */
     public LiveTopology withStandbys(List<ServerModel> standbys) {
-        return new LiveTopology(topology.withStandbys(standbys), declared, hash, findings, localCluster);
-    }
-
-    /** The same topology with these servers as a site of their own, if they are not one; it need not have them. */
-    public LiveTopology with(@Nullable SiteName together) {
-        return together == null
-                ? this
-                : new LiveTopology(
-                        FailureScope.withUndeclared(topology, together), declared, hash, findings, localCluster);
+        return new LiveTopology(topology.withStandbys(standbys), declaredVersion, hash, diagnostics, localCluster);
     }
 
     /**
-     * What to do about servers that run another release than the declared one; empty if there are none.
-     *
-     * @param typed what ends a command about this cluster: the topology and the options of the login
+     * Returns this topology with the servers of a failure scope grouped as one site, even if it does not declare them.
      */
-    public Optional<String> release(ClusterSnapshot seen, String typed) {
-        List<ServerVersion> running = seen.members().stream()
+    public LiveTopology withFailureScope(@Nullable SiteName scope) {
+        return scope == null
+                ? this
+                : new LiveTopology(
+                        FailureScope.withUndeclared(topology, scope), declaredVersion, hash, diagnostics, localCluster);
+    }
+
+    /**
+     * Returns advice if servers run another version than the declared one.
+     *
+     * @param clusterArguments the topology file and the connection options, for the suggested command
+     */
+    public Optional<String> release(ClusterSnapshot snapshot, String clusterArguments) {
+        List<ServerVersion> running = snapshot.members().stream()
                 .map(ServerState::version)
                 .distinct()
                 .sorted()
                 .toList();
-        if (declared == null || running.stream().allMatch(declared::equals)) {
+        if (declaredVersion == null || running.stream().allMatch(declaredVersion::equals)) {
             return Optional.empty();
         }
         ServerVersion newest = running.get(running.size() - 1);
         String upgrade = "stretchc plan --release ";
-        if (!Upgrades.isUpgrade(declared, newest)) {
-            return Optional.of("To upgrade the servers to the declared release: " + upgrade + declared + " " + typed);
+        if (!Upgrades.isUpgrade(declaredVersion, newest)) {
+            return Optional.of("To upgrade the servers to the declared release: " + upgrade + declaredVersion + " "
+                    + clusterArguments);
         }
-        String rest = running.size() == 1 ? "." : ", and complete the upgrade: " + upgrade + newest + " " + typed;
+        String rest =
+                running.size() == 1 ? "." : ", and complete the upgrade: " + upgrade + newest + " " + clusterArguments;
         return Optional.of(Messages.text("""
                 Servers run nats-server %s, which is newer than the declared %s. Declare what runs,
-                `server_version: %s`%s""", newest, declared, newest, rest));
+                `server_version: %s`%s""", newest, declaredVersion, newest, rest));
     }
 
     /**
-     * What to do about servers that were evacuated and are to get everything back; empty if there are none.
+     * Returns advice if servers were drained and still await their failback.
      *
-     * @param typed what ends a command about this cluster: the topology and the options of the login
+     * @param clusterArguments the topology file and the connection options, for the suggested command
      */
-    public Optional<String> evacuation(ClusterSnapshot seen, String typed) {
-        List<ServerName> evacuated = seen.evacuated(topology.backbone());
+    public Optional<String> findFailbackAdvice(ClusterSnapshot snapshot, String clusterArguments) {
+        List<ServerName> evacuated = snapshot.evacuated(topology.backbone());
         return evacuated.isEmpty() ? Optional.empty() : Optional.of(Messages.text("""
                 %s [was|were] evacuated, and so the cluster differs from the topology. Change nothing by hand for that.
-                When the maintenance is over, bring everything back: stretchc plan %s""", evacuated, typed));
+                When the maintenance is over, bring everything back: stretchc plan %s""", evacuated, clusterArguments));
     }
 
-    /** The census: which servers of the topology answer. */
+    /** Determines which servers of the topology are reachable. */
     public Census census(ClusterSnapshot snapshot) {
         return Census.of(snapshot, Census.Roll.of(topology));
     }

@@ -25,8 +25,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the parts of a cluster that an observation through one server misses, by connecting to each running server that
- * did not answer there.
+ * Finds the partitions of a cluster that an observation through one server misses, by connecting to each running server
+ * that did not respond there.
  */
 final class PartitionSearch {
     private final ResolvedTopology topology;
@@ -65,14 +65,14 @@ final class PartitionSearch {
      * @param given the result of {@link #probeGiven}
      * @param others the result of {@link #probeOthers}
      */
-    Survey around(ClusterSnapshot seen, Supplier<Greetings> given, Supplier<Greetings> others) {
-        var first = new Partition(seen);
-        if (!seen.cluster().equals(topology.backbone().name()) || complete(first)) {
-            return Survey.of(topology, seen);
+    Survey completeSurvey(ClusterSnapshot snapshot, Supplier<Greetings> given, Supplier<Greetings> others) {
+        var first = new Partition(snapshot);
+        if (!snapshot.cluster().equals(topology.backbone().name()) || isComplete(first)) {
+            return Survey.of(topology, snapshot);
         }
         var partitions = new ArrayList<>(List.of(first));
         var unqueried = new ArrayList<Survey.Unqueried>();
-        for (Greeting greeting : candidates(first, given.get(), others.get())) {
+        for (Greeting greeting : findCandidates(first, given.get(), others.get())) {
             Optional<Doorkeeper> server = greeting.speaker();
             if (server.isPresent()
                     && partitions.stream().anyMatch(p -> p.contains(server.get().id()))) {
@@ -80,7 +80,7 @@ final class PartitionSearch {
             }
             try {
                 Partition found = observeAt(greeting.url());
-                if (found.snapshot().cluster().equals(seen.cluster())
+                if (found.snapshot().cluster().equals(snapshot.cluster())
                         && partitions.stream().noneMatch(found::overlaps)) {
                     partitions.add(found);
                 }
@@ -92,13 +92,15 @@ final class PartitionSearch {
         return new Survey(topology, partitions, unqueried);
     }
 
-    /** Returns whether every declared server answers itself, and not by a stand-in, and no other process was seen. */
-    private boolean complete(Partition partition) {
+    /**
+     * Returns whether the partition has every declared server itself, not its stand-in, and no other process was seen.
+     */
+    private boolean isComplete(Partition partition) {
         return partition.servers().size() == partition.snapshot().members().size()
-                && topology.backbone().servers().stream().allMatch(declared -> answersIn(partition, declared));
+                && topology.backbone().servers().stream().allMatch(declared -> isPresentIn(partition, declared));
     }
 
-    private static boolean answersIn(Partition partition, ServerModel declared) {
+    private static boolean isPresentIn(Partition partition, ServerModel declared) {
         return partition.servers().stream()
                 .anyMatch(s -> s.name().equals(declared.name()) && Tag.same(s.tags(), declared.tags()));
     }
@@ -110,40 +112,40 @@ final class PartitionSearch {
                 && logins.system().tls().first()
                 && cluster.all()
                         .filter(s -> withoutScheme(cluster.url(s)).equals(withoutScheme(greeting.url())))
-                        .noneMatch(s -> answersIn(observed, s));
+                        .noneMatch(s -> isPresentIn(observed, s));
     }
 
     /**
      * The addresses at which a server of this cluster may run. Those of the topology count only if they lead to the cluster
      * that was observed: {@code --server} may point at another installation of the same topology.
      */
-    private List<Greeting> candidates(Partition observed, Greetings given, Greetings others) {
-        List<Greeting> declared = answers(others);
+    private List<Greeting> findCandidates(Partition observed, Greetings given, Greetings others) {
+        List<Greeting> declared = awaitGreetings(others);
         boolean sameInstallation = declaredUrls.stream().anyMatch(this::isGiven)
                 || declared.stream().flatMap(g -> g.speaker().stream()).anyMatch(s -> observed.contains(s.id()));
-        return Stream.concat(answers(given).stream(), sameInstallation ? declared.stream() : Stream.empty())
+        return Stream.concat(awaitGreetings(given).stream(), sameInstallation ? declared.stream() : Stream.empty())
                 .filter(g -> g.speaker()
                         .map(s -> s.cluster().equals(topology.backbone().name()))
                         .orElseGet(() -> mayHideServer(g, observed)))
                 .toList();
     }
 
-    /** It takes longer to find out that a server sends no greeting. */
-    private List<Greeting> answers(Greetings greetings) {
+    /** Waits for all probes only with TLS first, since it takes a timeout to learn that a server sends no greeting. */
+    private List<Greeting> awaitGreetings(Greetings greetings) {
         return logins.system().tls().first() ? greetings.all() : greetings.repeated();
     }
 
     private Partition observeAt(String url) throws QueryFault {
         var accounts = new TreeMap<String, Login>();
-        logins.accounts().forEach((name, login) -> accounts.put(name, at(url, login)));
-        var there = new Logins(at(url, logins.system()), accounts, logins.wanting(), logins.origin());
-        try (var live = LiveCluster.connect(clock, there)) {
+        logins.accounts().forEach((name, login) -> accounts.put(name, loginAt(url, login)));
+        var loginsAtUrl = new Logins(loginAt(url, logins.system()), accounts, logins.wanting(), logins.origin());
+        try (var live = LiveCluster.connect(clock, loginsAtUrl)) {
             return new Partition(live.observe(LiveCluster.expected(topology)));
         }
     }
 
-    /** A name for the certificate applies only to the addresses that it was given with. */
-    private Login at(String url, Login login) {
+    /** Moves a login to one address. {@code --tls-name} applies only to the addresses that it was given with. */
+    private Login loginAt(String url, Login login) {
         TlsFiles tls = login.tls();
         return login.at(List.of(url))
                 .with(isGiven(url) ? tls : new TlsFiles(tls.ca(), tls.cert(), tls.key(), null, tls.first()));

@@ -21,26 +21,27 @@ import java.util.stream.Stream;
 /** Reads plan files. */
 public final class PlanFile {
     /** The greatest size of a plan file; a plan for 10,000 streams takes some 30 MB. */
-    private static final int LIMIT = 512 * 1024 * 1024;
+    private static final int MAX_BYTES = 512 * 1024 * 1024;
 
-    private static final int HEAD = 1 << 20;
+    private static final int DETECTION_BYTES = 1024 * 1024;
 
-    private static final Pattern SITES = Pattern.compile("^\"?sites\"?\\s*:", Pattern.MULTILINE);
+    private static final Pattern SITES_KEY = Pattern.compile("^\"?sites\"?\\s*:", Pattern.MULTILINE);
 
     private PlanFile() {}
 
-    /** The part of a file name that says when a plan was applied, and which: {@code 2026-12-18T03.45.10Z-3f2a9c1d07be}. */
+    /** Returns a name for one run of a plan, for use in file names: {@code 2026-12-18T03.45.10Z-3f2a9c1d07be}. */
     public static String dated(Instant at, String id) {
         return at.truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '.') + "-" + Plan.shortId(id);
     }
 
-    /** Returns whether the file is a topology: only these list sites. */
+    /** Returns whether the file is a topology rather than a plan, judged by its top-level key {@code sites}. */
     public static boolean isTopology(String file) {
         if (file.equals("-")) {
             return false;
         }
         try (InputStream in = InputFile.open(file)) {
-            return SITES.matcher(new String(in.readNBytes(HEAD), StandardCharsets.UTF_8))
+            return SITES_KEY
+                    .matcher(new String(in.readNBytes(DETECTION_BYTES), StandardCharsets.UTF_8))
                     .find();
         } catch (IOException e) {
             return false;
@@ -48,24 +49,26 @@ public final class PlanFile {
     }
 
     /**
-     * Where the topology of a plan may be, by its name: in the working directory, in {@code topologies/}, and beside the plan.
+     * Lists where the topology of a plan may be: in the working directory or beside the plan, or in {@code topologies/}
+     * below either.
      *
-     * @param file the file of the plan; {@code -} for standard input
+     * @param file the plan file; {@code -} for standard input
      */
     public static List<Path> topologies(Plan plan, String file) {
         String name = plan.topology().file();
         if (name.equals("-")) {
             return List.of();
         }
-        Path beside = file.equals("-") ? null : Path.of(file).toAbsolutePath().getParent();
-        return Stream.of(Path.of(""), beside)
+        Path planDirectory =
+                file.equals("-") ? null : Path.of(file).toAbsolutePath().getParent();
+        return Stream.of(Path.of(""), planDirectory)
                 .filter(Objects::nonNull)
                 .flatMap(d -> Stream.of(d.resolve(name), d.resolve("topologies").resolve(name)))
                 .toList();
     }
 
-    /** The topology that a plan was made from; empty if it is not at hand, or has changed. */
-    public static Optional<ResolvedTopology> topology(Plan plan, String file, Console console) {
+    /** Finds the topology that a plan was created from; empty if it is missing or has changed. */
+    public static Optional<ResolvedTopology> findTopology(Plan plan, String file, Console console) {
         return topologies(plan, file).stream()
                 .filter(Files::isRegularFile)
                 .map(p -> TopologyLoader.load(console, p.toString(), null).checked())
@@ -74,11 +77,11 @@ public final class PlanFile {
                 .findFirst();
     }
 
-    /** Reads a plan; the fault says why it cannot be used. */
+    /** Reads a plan. An unusable file ends the command. */
     public static PlanCodec.Reading.Good read(String file, Console console) {
         PlanCodec.Reading reading;
         try (InputStream in = file.equals("-") ? console.in() : InputFile.open(file)) {
-            reading = new PlanCodec().read(in, LIMIT);
+            reading = new PlanCodec().read(in, MAX_BYTES);
         } catch (IOException e) {
             throw new CommandExitException(
                     ExitCode.INVALID,

@@ -37,19 +37,21 @@ public final class RequiredCredentials {
     /** Lists each account with the source of its credentials. The text contains no secret. */
     public static String of(Plan plan, ClusterModel cluster) {
         var text = new StringBuilder("`apply` needs credentials for these accounts:\n  system account: ");
-        text.append(
-                cluster.access().system().flatMap(name -> source(cluster, name)).orElse(SYSTEM_OPTIONS));
+        text.append(cluster.access()
+                .system()
+                .flatMap(name -> describeSource(cluster, name))
+                .orElse(SYSTEM_OPTIONS));
         for (String account : accounts(plan.steps())) {
             String name = Messages.plain(account);
             text.append("\n  ")
                     .append(name)
                     .append(": ")
-                    .append(source(cluster, account).orElse("--account-context " + name + "=NAME"));
+                    .append(describeSource(cluster, account).orElse("--account-context " + name + "=NAME"));
         }
         return text.toString();
     }
 
-    private static Optional<String> source(ClusterModel cluster, String accountName) {
+    private static Optional<String> describeSource(ClusterModel cluster, String accountName) {
         AccountSpec account = cluster.access().accounts().stream()
                 .filter(declared -> declared.name().text().equals(accountName))
                 .findFirst()
@@ -61,11 +63,11 @@ public final class RequiredCredentials {
             return Optional.of("none, it accepts clients without credentials");
         }
         return TopologyLogins.candidates(account).stream()
-                .flatMap(user -> source(user).stream())
+                .flatMap(user -> describeSource(user).stream())
                 .findFirst();
     }
 
-    private static Optional<String> source(UserSpec user) {
+    private static Optional<String> describeSource(UserSpec user) {
         Optional<String> keyFile = Stream.ofNullable(user.context())
                 .flatMap(RequiredCredentials::keyFiles)
                 .map(file -> "the file " + Messages.of(file))

@@ -22,7 +22,7 @@ public final class Resources {
         return new Templates(name -> PackagedText.of("compiler/compile/" + name + ".j2"));
     }
 
-    /** What servers take by a reload. */
+    /** The table of which settings a server can reload without a restart. */
     public static ReloadTable reloads() {
         return ReloadTable.read(PackagedText.of("release/reload.txt"));
     }
@@ -32,7 +32,7 @@ public final class Resources {
         return new HtmlTemplate(PackagedText.of("render/" + name + ".html.j2"), PackagedText.of("render/page.css"));
     }
 
-    /** The page about a finding or an invariant. */
+    /** The documentation page of a diagnostic code or an invariant. */
     public static String explained(String code) {
         return PackagedText.of("codes/" + code + ".md");
     }

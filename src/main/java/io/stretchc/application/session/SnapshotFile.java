@@ -18,8 +18,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/** Writes snapshots to a file in one step, or to standard output, and reads them back. */
+/** Reads and writes snapshot files. The name {@code -} stands for standard input or output. */
 public final class SnapshotFile {
+    /** The greatest size of a snapshot file; 10,000 streams take some 20 MB. */
+    private static final long MAX_BYTES = 2L * 1024 * 1024 * 1024;
+
     private SnapshotFile() {}
 
     public static void write(ClusterSnapshot snapshot, @Nullable String name, Console console) throws IOException {
@@ -32,36 +35,33 @@ public final class SnapshotFile {
             return;
         }
         Path file = InputFile.path(name);
-        Path made = AtomicFile.temporary(AtomicFile.beside(file), "snapshot");
+        Path temporary = AtomicFile.temporary(AtomicFile.beside(file), "snapshot");
         try {
-            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(made))) {
+            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(temporary))) {
                 codec.write(snapshot, out);
             }
-            AtomicFile.move(made, file);
+            AtomicFile.move(temporary, file);
         } finally {
-            Files.deleteIfExists(made);
+            Files.deleteIfExists(temporary);
         }
     }
 
-    /** The greatest size of a snapshot file; 10,000 streams take some 20 MB. */
-    private static final long LIMIT = 2L << 30;
-
-    /** Reads a snapshot; the fault says why it cannot be used. */
+    /** Reads a snapshot. An unusable file ends the command. */
     public static ClusterSnapshot read(String name, Console console) {
         console.waits("the snapshot is read");
-        return good(name, console).snapshot();
+        return readOrExit(name, console).snapshot();
     }
 
-    /** Begins to read a snapshot with its fingerprint. */
+    /** Starts to read a snapshot and its fingerprint on another thread. */
     public static Future<SnapshotCodec.Reading.Good> begin(String name, Console console) {
-        var reading = new FutureTask<>(() -> good(name, console));
+        var reading = new FutureTask<>(() -> readOrExit(name, console));
         Threads.start("snapshot", reading);
         return reading;
     }
 
-    private static SnapshotCodec.Reading.Good good(String name, Console console) {
+    private static SnapshotCodec.Reading.Good readOrExit(String name, Console console) {
         try (InputStream in = name.equals("-") ? console.in() : InputFile.open(name)) {
-            SnapshotCodec.Reading reading = new SnapshotCodec().read(in, LIMIT);
+            SnapshotCodec.Reading reading = new SnapshotCodec().read(in, MAX_BYTES);
             if (reading instanceof SnapshotCodec.Reading.Good good) {
                 return good;
             }

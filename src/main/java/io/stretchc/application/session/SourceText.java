@@ -2,6 +2,7 @@ package io.stretchc.application.session;
 
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Span;
 import io.stretchc.language.syntax.YamlReader;
 import io.stretchc.platform.system.InputFile;
@@ -14,25 +15,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text file as it was read, or the finding that says why it could not be read.
+ * The text of a topology file, or the diagnostic that says why it cannot be read.
  *
  * @param name the name of the file as the user gave it
  */
 public record SourceText(String name, @Nullable String text, List<Diagnostic> diagnostics) {
-    private static final int LIMIT = YamlReader.MAX_CHARACTERS;
+    private static final int MAX_BYTES = YamlReader.MAX_CHARACTERS;
 
-    /** Reads a file, standard input for {@code -}, or a file of a git revision for {@code git:REV:path}, up to a size limit. */
+    /** Reads a file, standard input for {@code -}, or a Git revision for {@code git:REV:path}, up to a size limit. */
     public static SourceText read(String name, InputStream standardInput) {
-        if (GitFile.named(name)) {
-            return revision(name);
+        if (GitFile.isRevisionName(name)) {
+            return readRevision(name);
         }
         try (InputStream in = name.equals("-") ? standardInput : InputFile.open(name)) {
-            return decode(name, in.readNBytes(LIMIT + 1));
+            return decode(name, in.readNBytes(MAX_BYTES + 1));
         } catch (InputFile.Unreadable e) {
             return unreadable(
                     name,
                     e.why(),
-                    e.missing()
+                    e.isMissing()
                             ? "Check the name, or run `stretchc init` for a first topology."
                             : "Name a topology file.");
         } catch (IOException e) {
@@ -40,9 +41,9 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
         }
     }
 
-    private static SourceText revision(String name) {
+    private static SourceText readRevision(String name) {
         try {
-            return decode(name, GitFile.read(name, LIMIT));
+            return decode(name, GitFile.read(name, MAX_BYTES));
         } catch (IOException e) {
             return unreadable(
                     name,
@@ -52,13 +53,13 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
     }
 
     private static SourceText decode(String name, byte[] bytes) {
-        if (bytes.length > LIMIT) {
+        if (bytes.length > MAX_BYTES) {
             return new SourceText(name, null, YamlReader.tooLarge(name).diagnostics());
         }
-        int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF);
-        boolean wide = mark == 0xFEFF || mark == 0xFFFE; // what Windows PowerShell writes
+        int byteOrderMark = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF);
+        boolean isUtf16 = byteOrderMark == 0xFEFF || byteOrderMark == 0xFFFE; // what Windows PowerShell writes
         try {
-            String text = (wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+            String text = (isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
@@ -68,9 +69,10 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
         }
     }
 
-    private static SourceText unreadable(String name, String why, String fix) {
-        String message = "The file " + io.stretchc.language.diag.Messages.of(name) + " cannot be read: " + why + ".";
-        var d = new Diagnostic(Code.FS101, Code.FS101.severity(), name, Span.START, message, fix, List.of());
-        return new SourceText(name, null, List.of(d));
+    private static SourceText unreadable(String name, String reason, String remedy) {
+        String message = "The file " + Messages.of(name) + " cannot be read: " + reason + ".";
+        var diagnostic =
+                new Diagnostic(Code.FS101, Code.FS101.severity(), name, Span.START, message, remedy, List.of());
+        return new SourceText(name, null, List.of(diagnostic));
     }
 }

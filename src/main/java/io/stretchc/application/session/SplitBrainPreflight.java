@@ -20,8 +20,10 @@ public final class SplitBrainPreflight {
         others = search.probeOthers();
     }
 
-    /** Why nothing may be changed, and what to do; empty unless the observed servers are one side of a split-brain. */
-    public Optional<String> refusal(ClusterSnapshot seen) {
-        return search.around(seen, () -> given, () -> others).splitBrain().map(SplitBrain::refusal);
+    /** Returns why nothing may be changed, with the remedy; empty unless the snapshot is one side of a split-brain. */
+    public Optional<String> refusal(ClusterSnapshot snapshot) {
+        return search.completeSurvey(snapshot, () -> given, () -> others)
+                .splitBrain()
+                .map(SplitBrain::refusal);
     }
 }

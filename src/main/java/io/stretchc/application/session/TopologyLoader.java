@@ -15,7 +15,7 @@ public final class TopologyLoader {
     public record Loaded(SourceText source, CheckedTopology checked) {}
 
     /**
-     * Returns the topology to work with; one with errors ends the command.
+     * Reads a topology. If it has errors, prints them and ends the command.
      *
      * @param version the version to assume instead of the declared one
      */
@@ -23,11 +23,13 @@ public final class TopologyLoader {
         return Objects.requireNonNull(check(console, file, version).topology());
     }
 
-    /** The same with the hash of the file. */
+    /** Like {@link #read}, but also returns the hash and the warnings of the file. */
     static CheckedTopology check(Console console, String file, @Nullable ServerVersion version) {
         Loaded loaded = load(console, file, version);
         if (loaded.checked.failed()) {
-            console.err().print(Reporter.render(List.of(loaded), Reporter.Format.text, console.messages()));
+            console.err()
+                    .print(DiagnosticReporter.render(
+                            List.of(loaded), DiagnosticReporter.Format.text, console.messageScreen()));
             throw new CommandExitException(ExitCode.INVALID, null);
         }
         return loaded.checked;

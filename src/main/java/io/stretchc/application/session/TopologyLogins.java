@@ -24,33 +24,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logins of a topology's own users whose password, key or credentials file is available. Users with a context come
- * first. A user without one qualifies if its password is in an environment variable and its permissions allow API
- * requests.
+ * Finds the credentials of a topology's own users whose password, key or credentials file is available. Users with a
+ * context come first. A user without one qualifies if its password is in an environment variable and its permissions
+ * allow API requests.
  *
- * @param wanting receives instructions for the credentials that are missing, by account
+ * @param remedies receives, by account, the remedy for missing credentials
  */
-record TopologyLogins(ClusterModel cluster, Map<String, String> environment, SortedMap<String, String> wanting) {
+record TopologyLogins(ClusterModel cluster, Map<String, String> environment, SortedMap<String, String> remedies) {
     private static final ContextSpec NO_CONTEXT = new ContextSpec("topology", null, null, null, null, null, null);
 
-    /** The login of a system user that declares a context. */
     Optional<Login> findSystemUserWithContext() throws CredentialsException {
         AccountSpec system = systemAccount();
         return system == null ? Optional.empty() : firstAvailable(system, usersWithContext(system));
     }
 
-    /** The login of a system user that declares no context. */
     Optional<Login> findSystemUserWithoutContext() throws CredentialsException {
         AccountSpec system = systemAccount();
         return system == null ? Optional.empty() : firstAvailable(system, usersWithoutContext(system));
     }
 
-    /** The logins of the other accounts, at the servers of the system login. */
+    /** Finds the credentials of the other accounts. They use the addresses of the system login. */
     SortedMap<String, Login> findAccountLogins(Login system) throws CredentialsException {
         var logins = new TreeMap<String, Login>();
         for (AccountSpec account : cluster.access().accounts()) {
             if (!account.system()) {
-                login(account)
+                findLogin(account)
                         .ifPresent(login -> logins.put(
                                 account.name().text(),
                                 login.at(system.urls()).with(inherit(login.tls(), system.tls()))));
@@ -98,7 +96,7 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
                 .orElse(null);
     }
 
-    private Optional<Login> login(AccountSpec account) throws CredentialsException {
+    private Optional<Login> findLogin(AccountSpec account) throws CredentialsException {
         Optional<Login> login = firstAvailable(account, candidates(account));
         if (login.isEmpty() && acceptsAnonymous(cluster, account)) {
             return Optional.of(new Login(cluster.urls(), (String) null, null));
@@ -157,7 +155,7 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
             return false;
         }
         if (!missing.isEmpty()) {
-            wanting.merge(account, missing, (one, other) -> one + ", or " + other);
+            remedies.merge(account, missing, (one, other) -> one + ", or " + other);
         }
         return missing.isEmpty();
     }

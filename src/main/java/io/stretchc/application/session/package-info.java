@@ -1,3 +1,3 @@
-/** Connects a command with its surroundings: the console, topology files, logins, and live clusters. */
+/** Connects a command with its surroundings: the console, input files, credentials, and live or local clusters. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.application.session;

@@ -10,16 +10,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One configuration of a lab and the process that runs it. A stand-in has the name of the server that it stands in
- * for; only the configuration tells them apart.
+ * A nats-server that runs, or can run, as a process on this machine. A stand-in has the name of its original; only the
+ * configuration tells them apart.
  *
- * @param cluster name of its cluster
+ * @param cluster the name of its cluster
  * @param site null in a leaf cluster
- * @param binary the nats-server that runs it
- * @param configuration absolute path, by which its process is recognised
- * @param client the port for clients
- * @param ports all of its ports
- * @param namespace the network namespace that it runs in; null on the loopback interface
+ * @param binary the nats-server executable
+ * @param configuration an absolute path, which identifies the process
+ * @param client the client port
+ * @param ports all ports that it listens on
+ * @param namespace its network namespace; null if it uses the loopback interface
  */
 public record LocalServer(
         @JsonProperty("name") ServerName name,
@@ -35,22 +35,25 @@ public record LocalServer(
         @JsonProperty("client") int client,
         @JsonProperty("ports") List<Integer> ports,
         @JsonProperty("namespace") @Nullable String namespace) {
-    /** Returns the command that runs it. Its process, and no other, has exactly these arguments. */
+    /** Returns the command line of the server's process. No other process has exactly these arguments. */
     List<String> command() {
         return List.of(binary.toString(), "-c", configuration.toString());
     }
 
-    /** Returns its name, which tells a stand-in from the server that it stands in for. */
+    /** Returns a name for messages that distinguishes a stand-in from its original. */
     public String label() {
         return role == Role.STAND_IN ? "stand-in " + name : name.text();
     }
 
-    /** Returns whether it is the server of that name: a replacement is an ordinary server when the topology declares it as one. */
-    public boolean is(ServerName other, Role kind) {
-        return name.equals(other) && (role == kind || !(role.votesOnly() || kind.votesOnly()));
+    /**
+     * Returns whether this server has the name and the role. A replacement and an ordinary server match each other,
+     * since a replacement becomes an ordinary server when the topology declares it as one.
+     */
+    public boolean matches(ServerName otherName, Role otherRole) {
+        return name.equals(otherName) && (role == otherRole || !(role.votesOnly() || otherRole.votesOnly()));
     }
 
-    /** Returns where it is: its site, or its cluster if that has no sites. */
+    /** Returns the name of the site, or of the cluster if that has no sites. */
     public String place() {
         return site == null ? cluster : site.text();
     }
@@ -60,9 +63,21 @@ public record LocalServer(
         return "nats://" + host + ":" + client;
     }
 
-    /** Returns the same configuration, run by another release. */
-    public LocalServer on(ServerVersion release, Path program) {
+    /** Returns this server with another nats-server version. */
+    public LocalServer on(ServerVersion newVersion, Path newBinary) {
         return new LocalServer(
-                name, role, cluster, site, release, program, configuration, store, log, host, client, ports, namespace);
+                name,
+                role,
+                cluster,
+                site,
+                newVersion,
+                newBinary,
+                configuration,
+                store,
+                log,
+                host,
+                client,
+                ports,
+                namespace);
     }
 }

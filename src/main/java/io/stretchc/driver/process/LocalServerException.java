@@ -2,23 +2,23 @@ package io.stretchc.driver.process;
 
 import io.stretchc.language.diag.StretchcException;
 
-/** A lab cannot do what was asked. The message is a sentence for the operator and says what to do. */
+/** An operation on a lab or a local server has failed. The message is for the operator, and includes the remedy. */
 public final class LocalServerException extends StretchcException {
     private LocalServerException(Kind kind, String message) {
         super(kind, message);
     }
 
-    /** The fault of a wrong command. */
+    /** The request itself is wrong. */
     public static LocalServerException invalid(String message) {
         return new LocalServerException(Kind.USAGE, message);
     }
 
-    /** The fault of a command that cannot be carried out in this state. */
+    /** The request cannot be carried out in the current state. */
     public static LocalServerException refused(String message) {
         return new LocalServerException(Kind.REFUSED, message);
     }
 
-    /** The fault of a machine that does not do what it should. */
+    /** The operating system or a process did not behave as expected. */
     public static LocalServerException unreachable(String message) {
         return new LocalServerException(Kind.UNREACHABLE, message);
     }

@@ -1,6 +1,7 @@
 package io.stretchc.driver.process;
 
 import io.stretchc.platform.process.ProcessRunner;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,25 +20,29 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The processes of a lab. A process is recognised by its arguments: the binary, and the path of its configuration,
- * which no other lab has. So a lab is found again even if the command that started it has crashed, and a process id
- * that the system has reused is never mistaken for a server.
+ * Finds, starts and stops nats-server processes. A process is identified by its binary and the path of its
+ * configuration, not by a stored process id. So servers are found even if the command that started them has crashed,
+ * and a reused process id is never mistaken for a server.
  */
 public final class Processes {
-    private static final List<String> SETSID = List.of("/usr/bin/setsid", "/bin/setsid");
+    private static final List<String> SETSID_PATHS = List.of("/usr/bin/setsid", "/bin/setsid");
 
-    private static final Duration LOOK = Duration.ofMillis(10);
-    private static final int MOST_LOOKS = 1000;
-    private static final Duration KILLED = Duration.ofSeconds(20);
-    private static final String GONE = " (deleted)";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final int MAX_POLLS = 1000;
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
+    /** Linux appends this to the path of an executable that was replaced, for example by fetching it again. */
+    private static final String DELETED_SUFFIX = " (deleted)";
 
     private Processes() {}
 
-    /** Returns the running processes of these servers, in the order of the servers: process numbers start over at some point. */
+    /**
+     * Finds the running processes of these servers. The result has the order of the servers, since process ids wrap
+     * around.
+     */
     public static Map<LocalServer, ProcessHandle> of(List<LocalServer> servers) {
         var byCommand = new HashMap<List<String>, ProcessHandle>();
         try (Stream<ProcessHandle> all = ProcessHandle.allProcesses()) {
-            all.forEach(p -> command(p).ifPresent(c -> byCommand.put(c, p)));
+            all.forEach(p -> readCommandLine(p).ifPresent(c -> byCommand.put(c, p)));
         }
         var running = new LinkedHashMap<LocalServer, ProcessHandle>();
         for (LocalServer server : servers) {
@@ -50,22 +55,25 @@ public final class Processes {
     }
 
     /**
-     * Kills the processes that were started with a configuration below a directory: {@code BINARY -c FILE}, and
-     * nothing else.
+     * Kills the processes whose command line is exactly {@code nats-server -c FILE} with a file below the directory.
+     *
+     * @return how many there were
      */
     public static int killBelow(Path directory) {
-        return kill(c -> startedBelow(directory, c));
+        return kill(c -> isServerBelow(directory, c));
     }
 
     /** Kills the processes with such a command line, and waits until they have ended. Returns how many there were. */
-    public static int kill(Predicate<List<String>> which) {
-        List<ProcessHandle> found = all(which);
+    public static int kill(Predicate<List<String>> matcher) {
+        List<ProcessHandle> found = findByCommandLine(matcher);
         for (ProcessHandle process : found) {
             process.destroyForcibly();
-            for (int i = 0; process.isAlive() && command(process).isPresent(); i++) {
-                if (i == MOST_LOOKS || await(process)) {
-                    break;
-                }
+            int polls = 0;
+            while (polls < MAX_POLLS
+                    && process.isAlive()
+                    && readCommandLine(process).isPresent()
+                    && !pollExit(process)) {
+                polls++;
             }
         }
         return found.size();
@@ -73,33 +81,37 @@ public final class Processes {
 
     /** Returns whether a process runs that was started with a configuration below a directory. */
     public static boolean runsBelow(Path directory) {
-        return !all(c -> startedBelow(directory, c)).isEmpty();
+        return !findByCommandLine(c -> isServerBelow(directory, c)).isEmpty();
     }
 
-    private static boolean startedBelow(Path directory, List<String> command) {
+    private static boolean isServerBelow(Path directory, List<String> command) {
         return command.size() == 3
                 && command.get(1).equals("-c")
                 && command.get(0).contains("nats-server")
                 && Path.of(command.get(2)).startsWith(directory);
     }
 
-    private static List<ProcessHandle> all(Predicate<List<String>> which) {
+    private static List<ProcessHandle> findByCommandLine(Predicate<List<String>> matcher) {
         try (Stream<ProcessHandle> all = ProcessHandle.allProcesses()) {
-            return all.filter(p -> command(p).filter(which).isPresent()).toList();
+            return all.filter(p -> readCommandLine(p).filter(matcher).isPresent())
+                    .toList();
         }
     }
 
     /** Returns the command line of a process; empty when it cannot be read, as for another user's process. */
-    private static Optional<List<String>> command(ProcessHandle process) {
+    private static Optional<List<String>> readCommandLine(ProcessHandle process) {
         ProcessHandle.Info info = process.info();
-        return info.command()
-                .flatMap(c -> info.arguments().map(a -> {
-                    var all = new ArrayList<String>();
-                    // Linux adds this when the file was replaced, for example by fetching the binary again
-                    all.add(c.endsWith(GONE) ? c.substring(0, c.length() - GONE.length()) : c);
-                    all.addAll(Arrays.asList(a));
-                    return all;
-                }));
+        if (info.command().isEmpty() || info.arguments().isEmpty()) {
+            return Optional.empty();
+        }
+        String program = info.command().get();
+        var commandLine = new ArrayList<String>();
+        commandLine.add(
+                program.endsWith(DELETED_SUFFIX)
+                        ? program.substring(0, program.length() - DELETED_SUFFIX.length())
+                        : program);
+        commandLine.addAll(Arrays.asList(info.arguments().get()));
+        return Optional.of(commandLine);
     }
 
     /**
@@ -114,12 +126,15 @@ public final class Processes {
         if (server.namespace() != null) {
             command.addAll(List.of("ip", "netns", "exec", server.namespace()));
         }
-        SETSID.stream().filter(s -> Files.isExecutable(Path.of(s))).findFirst().ifPresent(command::add);
+        SETSID_PATHS.stream()
+                .filter(s -> Files.isExecutable(Path.of(s)))
+                .findFirst()
+                .ifPresent(command::add);
         command.addAll(server.command());
         var builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
+                .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(server.log().toFile()));
         builder.environment().putAll(environment);
         try {
@@ -136,22 +151,25 @@ public final class Processes {
         awaitTakenOver(Map.of(server, start(server, directory, environment)));
     }
 
-    /** Kills servers at once, as a power cut does. Returns those that ran. */
+    /** Kills servers with SIGKILL, which acts like a power cut. Returns those that were running. */
     public static List<LocalServer> kill(List<LocalServer> servers) throws LocalServerException {
         Map<LocalServer, ProcessHandle> running = of(servers);
         running.values().forEach(ProcessHandle::destroyForcibly);
-        for (Map.Entry<LocalServer, ProcessHandle> e : running.entrySet()) {
-            if (!ended(e.getKey(), e.getValue(), KILLED)) {
-                throw LocalServerException.unreachable(
-                        "Process " + e.getValue().pid() + " of `" + e.getKey().name() + "` did not end.");
+        for (Map.Entry<LocalServer, ProcessHandle> entry : running.entrySet()) {
+            if (!awaitExit(entry.getKey(), entry.getValue(), EXIT_TIMEOUT)) {
+                throw LocalServerException.unreachable("Process "
+                        + entry.getValue().pid() + " of `" + entry.getKey().name() + "` did not end.");
             }
         }
         return List.copyOf(running.keySet());
     }
 
     /**
-     * Terminates a server with SIGTERM: it flushes its data, closes its connections, so that clients go elsewhere, does not
-     * transfer leadership, and ends at once. Returns whether it ran.
+     * Terminates a server with SIGTERM, and kills it if it does not exit in time. On SIGTERM, nats-server flushes its
+     * data, closes its connections so that clients reconnect elsewhere, and exits at once without transferring
+     * leadership.
+     *
+     * @return whether the server was running
      */
     public static boolean end(LocalServer server) throws LocalServerException {
         ProcessHandle process = of(List.of(server)).get(server);
@@ -159,7 +177,8 @@ public final class Processes {
             return false;
         }
         process.destroy();
-        return ended(server, process, KILLED) || !kill(List.of(server)).isEmpty();
+        return awaitExit(server, process, EXIT_TIMEOUT)
+                || !kill(List.of(server)).isEmpty();
     }
 
     /**
@@ -167,21 +186,23 @@ public final class Processes {
      * other, then end.
      *
      * @return the servers that ran
-     * @throws LabFault when one has not ended in time; it continues to shut down
+     * @throws LocalServerException when one has not ended in time; it continues to shut down
      */
-    public static List<LocalServer> stop(List<LocalServer> servers, Duration limit) throws LocalServerException {
+    public static List<LocalServer> stopInLameDuckMode(List<LocalServer> servers, Duration timeout)
+            throws LocalServerException {
         Map<LocalServer, ProcessHandle> running = of(servers);
-        for (Map.Entry<LocalServer, ProcessHandle> e : running.entrySet()) {
-            if (!signalled(e.getKey(), "ldm", e.getValue())) {
-                throw LocalServerException.unreachable("Server `" + e.getKey().name()
-                        + "` did not accept the signal for lame duck mode. `lab kill` ends it at once.");
+        for (Map.Entry<LocalServer, ProcessHandle> entry : running.entrySet()) {
+            if (!sendSignal(entry.getKey(), "ldm", entry.getValue())) {
+                throw LocalServerException.unreachable(
+                        "Server `" + entry.getKey().name()
+                                + "` did not accept the signal for lame duck mode. `lab kill` ends it at once.");
             }
         }
-        for (Map.Entry<LocalServer, ProcessHandle> e : running.entrySet()) {
-            if (!ended(e.getKey(), e.getValue(), limit)) {
+        for (Map.Entry<LocalServer, ProcessHandle> entry : running.entrySet()) {
+            if (!awaitExit(entry.getKey(), entry.getValue(), timeout)) {
                 throw LocalServerException.unreachable(
-                        "Server `" + e.getKey().name() + "` is in lame duck mode and has not ended within "
-                                + limit.toSeconds()
+                        "Server `" + entry.getKey().name() + "` is in lame duck mode and has not ended within "
+                                + timeout.toSeconds()
                                 + " s. It ends when its clients are disconnected, usually within two minutes.");
             }
         }
@@ -189,35 +210,36 @@ public final class Processes {
     }
 
     /**
-     * Waits until processes have become the servers that they were started for: before that, they are the programs
-     * that create their session and network. Does not wait for a process that has ended.
+     * Waits until started processes can be identified as their servers. Until then they are {@code ip} or {@code
+     * setsid}, which execute the server in place. A process that has exited is not waited for.
      */
     public static void awaitTakenOver(Map<LocalServer, Process> started) {
-        for (int i = 0; i < MOST_LOOKS; i++) {
-            Map<LocalServer, ProcessHandle> seen = of(List.copyOf(started.keySet()));
-            List<Process> open = started.entrySet().stream()
-                    .filter(e -> !seen.containsKey(e.getKey()) && e.getValue().isAlive())
+        for (int i = 0; i < MAX_POLLS; i++) {
+            Map<LocalServer, ProcessHandle> identified = of(List.copyOf(started.keySet()));
+            List<Process> pending = started.entrySet().stream()
+                    .filter(e ->
+                            !identified.containsKey(e.getKey()) && e.getValue().isAlive())
                     .map(Map.Entry::getValue)
                     .toList();
-            if (open.isEmpty()) {
+            if (pending.isEmpty()) {
                 return;
             }
-            await(open.get(0).toHandle());
+            pollExit(pending.get(0).toHandle());
         }
     }
 
     /** Makes a server reload its configuration, by a signal. The server logs which changes need a restart. */
     public static void reload(LocalServer server) throws LocalServerException {
         ProcessHandle process = of(List.of(server)).get(server);
-        if (process == null || !signalled(server, "reload", process)) {
+        if (process == null || !sendSignal(server, "reload", process)) {
             throw LocalServerException.unreachable(
                     "Server `" + server.name() + "` did not accept the signal to reload its configuration.");
         }
     }
 
-    private static boolean signalled(LocalServer server, String what, ProcessHandle process) {
+    private static boolean sendSignal(LocalServer server, String signal, ProcessHandle process) {
         return ProcessRunner.run(
-                        Duration.ofSeconds(10), server.binary().toString(), "--signal", what + "=" + process.pid())
+                        Duration.ofSeconds(10), server.binary().toString(), "--signal", signal + "=" + process.pid())
                 .ok();
     }
 
@@ -227,19 +249,19 @@ public final class Processes {
      *
      * @return whether it ended in time
      */
-    static boolean ended(LocalServer server, ProcessHandle process, Duration limit) {
-        long looks = Math.max(1, limit.toMillis() / LOOK.toMillis());
-        for (long i = 0; i < looks; i++) {
-            if (await(process) || of(List.of(server)).isEmpty()) {
+    static boolean awaitExit(LocalServer server, ProcessHandle process, Duration timeout) {
+        long maxPolls = Math.max(1, timeout.toMillis() / POLL_INTERVAL.toMillis());
+        for (long i = 0; i < maxPolls; i++) {
+            if (pollExit(process) || of(List.of(server)).isEmpty()) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean await(ProcessHandle process) {
+    private static boolean pollExit(ProcessHandle process) {
         try {
-            process.onExit().get(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+            process.onExit().get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException | ExecutionException e) {
             return false;

@@ -26,94 +26,105 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Drives the servers of a lab on this machine.
+ * Controls the servers of a lab. Unlike the process driver, it empties a store if a start needs that.
  *
- * @param cluster the backbone of the lab
- * @param stores the directory for copies of stores
+ * @param cluster the name of the lab's backbone
+ * @param copiesDirectory the directory for copies of stores
  */
 public record LabDriver(
-        LabHome home, LabName name, String cluster, Map<String, String> environment, Path stores, Binaries binaries)
+        LabHome home,
+        LabName name,
+        String cluster,
+        Map<String, String> environment,
+        Path copiesDirectory,
+        Binaries binaries)
         implements LocalDriver {
-    /** What is done with a server of an open lab. */
-    private interface Change {
-        Outcome with(Lab lab, LocalServer server) throws LocalServerException, IOException;
+    private interface LabOperation {
+        Outcome apply(Lab lab, LocalServer server) throws LocalServerException, IOException;
     }
 
     @Override
     public Outcome start(StartServer action) {
-        return change(action.server(), action.role(), (lab, server) -> {
+        return withServer(action.server(), action.role(), (lab, server) -> {
             if (Processes.of(List.of(server)).isEmpty()) {
                 if (action.blank()) {
                     lab.wipe(List.of(server));
                 }
                 lab.start(List.of(server));
             }
-            return did("started", action.server(), action.blank() ? " with an empty store" : "");
+            return acted("started", action.server(), action.blank() ? " with an empty store" : "");
         });
     }
 
     @Override
     public Outcome stop(StopServer action) {
-        return change(action.server(), action.role(), (lab, server) -> {
+        return withServer(action.server(), action.role(), (lab, server) -> {
             Processes.kill(List.of(server));
-            return did("stopped", action.server(), "");
+            return acted("stopped", action.server(), "");
         });
     }
 
     @Override
-    public Outcome restart(RestartServer action, boolean answers) {
-        return change(action.server(), action.role(), (lab, server) -> {
+    public Outcome restart(RestartServer action, boolean isReachable) {
+        return withServer(action.server(), action.role(), (lab, server) -> {
             Processes.end(server);
             lab.start(List.of(server));
-            return did("restarted", action.server(), "");
+            return acted("restarted", action.server(), "");
         });
     }
 
     @Override
-    public Outcome upgrade(UpgradeServer action, boolean answers) {
-        return change(action.server(), action.role(), (lab, server) -> {
+    public Outcome upgrade(UpgradeServer action, boolean isReachable) {
+        return withServer(action.server(), action.role(), (lab, server) -> {
             Path binary = binaries.of(action.to());
             Processes.end(server);
-            if (ServerFile.guard(server.configuration(), action) instanceof Outcome.Failed f) {
-                return f;
+            if (ServerFile.addFeatureFlag(server.configuration(), action) instanceof Outcome.Failed failure) {
+                return failure;
             }
             lab.start(List.of(lab.change(server, action.to(), binary)));
-            return did("restarted", action.server(), " with nats-server " + action.to());
+            return acted("restarted", action.server(), " with nats-server " + action.to());
         });
     }
 
-    private static Outcome did(String what, ServerName server, String how) {
-        return new Outcome.Acted("the lab " + what + " " + Messages.of(server) + how + ".");
+    private static Outcome acted(String verb, ServerName server, String detail) {
+        return new Outcome.Acted("the lab " + verb + " " + Messages.of(server) + detail + ".");
     }
 
-    /** The server that runs, if one does, else the one that the topology has. */
-    private Outcome change(ServerName server, Role role, Change change) {
-        return open(
+    /** Applies an operation to the running process that matches the name and role, or else to the declared server. */
+    private Outcome withServer(ServerName server, Role role, LabOperation operation) {
+        return withOpenLab(
                 server,
                 lab -> Stream.concat(
-                        lab.running().keySet().stream().filter(s -> s.is(server, role)),
+                        lab.running().keySet().stream().filter(s -> s.matches(server, role)),
                         lab.state().servers().stream().filter(s -> s.role() == role)),
                 "The lab has no server " + Messages.of(server) + "; start the lab again from the current topology.",
-                change);
+                operation);
     }
 
     @Override
-    public Outcome running(ServerName server, String otherwise, ServerOperation deed) {
-        return open(
+    public Outcome withRunningServer(ServerName server, String remedy, ServerOperation operation) {
+        return withOpenLab(
                 server,
                 lab -> lab.running().keySet().stream(),
-                "The lab is not running " + Messages.of(server) + "." + otherwise,
-                (lab, found) -> deed.with(found));
+                "The lab is not running " + Messages.of(server) + "." + remedy,
+                (lab, found) -> operation.apply(found));
     }
 
-    /** Opens the lab, which only one can do at a time, and does something with one of these servers. */
-    private synchronized Outcome open(
-            ServerName server, Function<Lab, Stream<LocalServer>> among, String none, Change change) {
+    /**
+     * Opens the lab, and applies an operation to the first candidate with this name. Synchronized, because steps run in
+     * parallel and opening a locked lab fails.
+     */
+    private synchronized Outcome withOpenLab(
+            ServerName server,
+            Function<Lab, Stream<LocalServer>> candidates,
+            String messageIfMissing,
+            LabOperation operation) {
         try (Lab lab = Lab.open(home, name, environment)) {
-            Optional<LocalServer> found = among.apply(lab)
+            Optional<LocalServer> found = candidates
+                    .apply(lab)
                     .filter(s -> s.cluster().equals(cluster) && s.name().equals(server))
                     .findFirst();
-            return found.isEmpty() ? new Outcome.Failed(none) : change.with(lab, found.get());
+            return found.isEmpty() ? new Outcome.Failed(messageIfMissing) : operation.apply(lab, found.get());
         } catch (LocalServerException | IOException e) {
             return new Outcome.Failed(String.valueOf(e.getMessage()));
         }

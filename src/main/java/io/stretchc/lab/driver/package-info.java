@@ -1,3 +1,3 @@
-/** Starts, stops and copies servers: in a lab, as local processes, by commands, or through a person. */
+/** The driver with which {@code apply} controls the servers of a lab. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.lab.driver;

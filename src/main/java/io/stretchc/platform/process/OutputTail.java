@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /** Reads a program's output to its end, so that the program never blocks, and keeps the last part. */
 final class OutputTail {
-    private static final int KEPT = 64 * 1024;
+    private static final int MAX_BYTES = 64 * 1024;
     private final Thread reader;
     private byte[] bytes = new byte[0];
 
@@ -20,29 +20,29 @@ final class OutputTail {
     private void read(InputStream stream) {
         byte[] buffer = new byte[8192];
         try (stream) {
-            int n = stream.read(buffer);
-            while (n >= 0) {
-                append(buffer, n);
-                n = stream.read(buffer);
+            int length = stream.read(buffer);
+            while (length >= 0) {
+                append(buffer, length);
+                length = stream.read(buffer);
             }
         } catch (IOException e) {
             // the program was killed: its output up to then is kept
         }
     }
 
-    private synchronized void append(byte[] buffer, int n) {
-        int kept = Math.min(bytes.length, KEPT - n);
-        byte[] next = Arrays.copyOfRange(bytes, bytes.length - kept, bytes.length + n);
-        System.arraycopy(buffer, 0, next, kept, n);
+    private synchronized void append(byte[] buffer, int length) {
+        int kept = Math.min(bytes.length, MAX_BYTES - length);
+        byte[] next = Arrays.copyOfRange(bytes, bytes.length - kept, bytes.length + length);
+        System.arraycopy(buffer, 0, next, kept, length);
         bytes = next;
     }
 
     /**
-     * Returns the output. A descendant that outlives the program may hold the stream open; after {@code patience},
-     * the output up to then is returned.
+     * Returns the output once the stream has ended. A descendant that outlives the program may hold the stream open, so
+     * after the timeout this returns what has been read so far.
      */
-    String text(Duration patience) throws InterruptedException {
-        reader.join(patience.toMillis());
+    String text(Duration timeout) throws InterruptedException {
+        reader.join(timeout.toMillis());
         synchronized (this) {
             return new String(bytes, StandardCharsets.UTF_8);
         }

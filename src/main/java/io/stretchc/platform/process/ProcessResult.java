@@ -4,40 +4,38 @@ import io.stretchc.language.diag.Messages;
 import java.util.List;
 
 /**
- * How an external program ended.
+ * The result of running an external program.
  *
- * @param ending whether it ended by itself
- * @param exit its exit status, when it ended by itself
+ * @param exitCode the exit code; -1 unless the program exited by itself
  * @param out the end of its standard output
  * @param err the end of its standard error, or the reason why it could not be started
  */
-public record ProcessResult(Ending ending, int exit, String out, String err) {
-    /** How a program can end. */
+public record ProcessResult(Ending ending, int exitCode, String out, String err) {
     public enum Ending {
         EXITED,
         TIMED_OUT,
         NOT_STARTED
     }
 
-    /** Returns whether it did what it should. */
+    /** Returns whether the program exited with code 0. */
     public boolean ok() {
-        return ending == Ending.EXITED && exit == 0;
+        return ending == Ending.EXITED && exitCode == 0;
     }
 
-    /** Returns why it is not {@link #ok}: half a sentence for a message. */
+    /** Describes a failure, as a clause for use in a message. */
     public String reason() {
         return switch (ending) {
             case NOT_STARTED -> "it cannot be started: " + Messages.sentence(err);
             case TIMED_OUT -> "it did not end within the time limit";
             case EXITED -> {
-                String said = said();
-                yield said.isEmpty() ? "it ended with exit status " + exit : Messages.sentence(said);
+                String line = errorLine();
+                yield line.isEmpty() ? "it ended with exit status " + exitCode : Messages.sentence(line);
             }
         };
     }
 
-    /** Returns the line that tells the error: apt and pip mark it, other programs print it last. */
-    private String said() {
+    /** Returns the line that describes the error: apt and pip mark it with a prefix, other programs print it last. */
+    private String errorLine() {
         List<String> lines = (err.isBlank() ? out : err)
                 .lines()
                 .map(String::strip)

@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
  * limit. A program over its time limit is killed together with its descendants.
  */
 public record ProcessRunner(Map<String, String> environment) {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Runs a command of this machine with the environment of this process. */
-    public static ProcessResult run(Duration limit, String... command) {
-        return new ProcessRunner(new ProcessBuilder().environment()).run(List.of(command), Path.of("/"), limit);
+    /** Runs a program in the root directory, with the environment of this process. */
+    public static ProcessResult run(Duration timeout, String... command) {
+        return new ProcessRunner(new ProcessBuilder().environment()).run(List.of(command), Path.of("/"), timeout);
     }
 
-    /** Runs a program to its end. */
-    public ProcessResult run(List<String> command, Path directory, Duration limit) {
+    /** Runs a program, and waits until it exits or times out. */
+    public ProcessResult run(List<String> command, Path directory, Duration timeout) {
         var builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().clear();
         builder.environment().putAll(environment);
@@ -35,7 +35,7 @@ public record ProcessRunner(Map<String, String> environment) {
         var onExit = new OnExit(() -> kill(process.toHandle()));
         try {
             process.getOutputStream().close();
-            return await(process, limit);
+            return await(process, timeout);
         } catch (InterruptedException e) {
             kill(process.toHandle());
             Thread.currentThread().interrupt();
@@ -48,30 +48,28 @@ public record ProcessRunner(Map<String, String> environment) {
         }
     }
 
-    private static ProcessResult await(Process process, Duration limit) throws InterruptedException {
+    private static ProcessResult await(Process process, Duration timeout) throws InterruptedException {
         var out = new OutputTail(process.getInputStream());
         var err = new OutputTail(process.getErrorStream());
-        boolean ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
-        if (!ended) {
+        boolean hasExited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        if (!hasExited) {
             kill(process.toHandle());
         }
-        Ending ending = ended ? Ending.EXITED : Ending.TIMED_OUT;
-        return new ProcessResult(ending, ended ? process.exitValue() : -1, out.text(PATIENCE), err.text(PATIENCE));
+        Ending ending = hasExited ? Ending.EXITED : Ending.TIMED_OUT;
+        return new ProcessResult(
+                ending, hasExited ? process.exitValue() : -1, out.text(OUTPUT_TIMEOUT), err.text(OUTPUT_TIMEOUT));
     }
 
-    /** Returns the operating system's words, which stand at the end: {@code error=13, Permission denied}. */
+    /** Extracts the operating system's error from the end of Java's message: {@code error=13, Permission denied}. */
     private static String osError(IOException e) {
         String message = String.valueOf(e.getMessage());
         return message.substring(Math.max(message.lastIndexOf("error"), 0));
     }
 
-    /**
-     * Kills a process and its descendants, which are known only while their parents live: afterwards they are children of
-     * process 1.
-     */
+    /** Kills a process and its descendants. They are listed first, because orphans become children of process 1. */
     private static void kill(ProcessHandle process) {
-        List<ProcessHandle> below = process.descendants().toList();
+        List<ProcessHandle> descendants = process.descendants().toList();
         process.destroyForcibly();
-        below.forEach(ProcessHandle::destroyForcibly);
+        descendants.forEach(ProcessHandle::destroyForcibly);
     }
 }

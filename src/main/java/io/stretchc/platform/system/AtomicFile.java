@@ -14,71 +14,77 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a result beside its place, and moves it there when it is complete; deletes what is no longer needed. */
+/**
+ * Replaces files atomically: the content is written to a temporary file in the same directory, which is then renamed.
+ */
 public final class AtomicFile {
     private AtomicFile() {}
 
-    /** The directory in which to prepare the content of a file; null for a target that is written to directly. */
+    /** Returns the directory for the temporary file of a target; null if the target is a device or a pipe. */
     public static @Nullable Path beside(Path target) throws IOException {
-        Path place = place(target);
-        return special(place) ? null : place.toAbsolutePath().getParent();
+        Path resolved = resolveLinks(target);
+        return isDeviceOrPipe(resolved) ? null : resolved.toAbsolutePath().getParent();
     }
 
-    /** Creates a temporary file that only its owner can read. */
+    /**
+     * Creates a temporary file that only its owner can read.
+     *
+     * @param directory null for the system's temporary directory
+     */
     public static Path temporary(@Nullable Path directory, String name) throws IOException {
         return directory == null
                 ? Files.createTempFile(name, ".tmp")
                 : Files.createTempFile(directory, "." + name, ".tmp");
     }
 
-    private static Path place(Path target) throws IOException {
+    private static Path resolveLinks(Path target) throws IOException {
         return Files.exists(target) ? target.toRealPath() : target;
     }
 
-    private static boolean special(Path place) {
-        return Files.exists(place) && !Files.isRegularFile(place) && !Files.isDirectory(place);
+    private static boolean isDeviceOrPipe(Path resolved) {
+        return Files.exists(resolved) && !Files.isRegularFile(resolved) && !Files.isDirectory(resolved);
     }
 
     /**
-     * Moves a file to its place in one step. A symbolic link stays, and its target is replaced; a device or a pipe is
-     * written to, never replaced.
+     * Moves a file to its target atomically. If the target is a symbolic link, the file that it points to is replaced.
+     * A device or a pipe is written to instead.
      */
-    public static void move(Path made, Path target) throws IOException {
-        Path place = place(target);
-        if (special(place)) {
-            try (OutputStream out = Files.newOutputStream(place)) {
-                Files.copy(made, out);
+    public static void move(Path temporary, Path target) throws IOException {
+        Path resolved = resolveLinks(target);
+        if (isDeviceOrPipe(resolved)) {
+            try (OutputStream out = Files.newOutputStream(resolved)) {
+                Files.copy(temporary, out);
             }
             return;
         }
-        replace(made, place);
+        replace(temporary, resolved);
     }
 
-    /** Replaces a file by a text in one step. Whoever could read it still can: a server may run as another user. */
+    /** Replaces the content of a file atomically. The permissions are kept, since a server may run as another user. */
     public static void write(Path target, String text) throws IOException {
-        Path made = temporary(target.toAbsolutePath().getParent(), "changed");
+        Path temporary = temporary(target.toAbsolutePath().getParent(), "changed");
         try {
-            Files.writeString(made, text);
+            Files.writeString(temporary, text);
             if (Files.exists(target)
                     && Files.getFileStore(target).supportsFileAttributeView(PosixFileAttributeView.class)) {
-                Files.setPosixFilePermissions(made, Files.getPosixFilePermissions(target));
+                Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(target));
             }
-            replace(made, target);
+            replace(temporary, target);
         } finally {
-            Files.deleteIfExists(made);
+            Files.deleteIfExists(temporary);
         }
     }
 
-    /** Moves a file to a name that may exist already, in one step where the file system can do that. */
-    public static void replace(Path made, Path target) throws IOException {
+    /** Moves a file over its target, atomically if the file system supports that. */
+    public static void replace(Path temporary, Path target) throws IOException {
         try {
-            Files.move(made, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (AtomicMoveNotSupportedException e) {
-            Files.move(made, target, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temporary, target, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
-    /** Forces the entries of a directory to disk, where the system can do that: otherwise it decides when they get there. */
+    /** Syncs the entries of a directory to disk, on systems that support it. */
     public static void force(@Nullable Path directory) {
         if (directory != null) {
             try (FileChannel handle = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -92,16 +98,16 @@ public final class AtomicFile {
     /** Deletes a file, or a directory with its content, if it is there. */
     public static void delete(Path path) throws IOException {
         if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            try (Stream<Path> all = Files.walk(path)) {
-                for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(each);
+            try (Stream<Path> tree = Files.walk(path)) {
+                for (Path entry : tree.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.deleteIfExists(entry);
                 }
             }
         }
     }
 
-    /** Moves a file or directory to a name that is free, in one step or not at all. */
-    public static void rename(Path made, Path target) throws IOException {
-        Files.move(made, target, StandardCopyOption.ATOMIC_MOVE);
+    /** Renames a file or directory atomically, or fails. */
+    public static void rename(Path temporary, Path target) throws IOException {
+        Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
     }
 }

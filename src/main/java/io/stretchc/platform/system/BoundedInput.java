@@ -6,48 +6,48 @@ import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** An input of limited size: reading more throws a fault. Several inputs can share a limit. */
+/** An input stream that throws when more than a limit is read. Several streams can share one limit. */
 public final class BoundedInput extends FilterInputStream {
-    private final Supplier<IOException> fault;
-    private final AtomicLong left;
+    private final Supplier<IOException> limitException;
+    private final AtomicLong remainingBytes;
 
-    public BoundedInput(InputStream in, long limit, Supplier<IOException> fault) {
-        this(in, new AtomicLong(limit), fault);
+    public BoundedInput(InputStream in, long limit, Supplier<IOException> limitException) {
+        this(in, new AtomicLong(limit), limitException);
     }
 
     /**
-     * An input that uses up a part of a shared limit.
+     * Creates a stream that counts against a shared limit.
      *
-     * @param left bytes that all inputs together may still read
+     * @param remainingBytes the bytes that all streams together may still read
      */
-    public BoundedInput(InputStream in, AtomicLong left, Supplier<IOException> fault) {
+    public BoundedInput(InputStream in, AtomicLong remainingBytes, Supplier<IOException> limitException) {
         super(in);
-        this.fault = fault;
-        this.left = left;
+        this.limitException = limitException;
+        this.remainingBytes = remainingBytes;
     }
 
     /** Returns whether the input is larger than the limit. */
     public boolean exceeded() {
-        return left.get() < 0;
+        return remainingBytes.get() < 0;
     }
 
     @Override
     public int read() throws IOException {
-        int b = super.read();
-        count(b < 0 ? 0 : 1);
-        return b;
+        int value = super.read();
+        count(value < 0 ? 0 : 1);
+        return value;
     }
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-        int n = super.read(bytes, offset, length);
-        count(Math.max(0, n));
-        return n;
+        int bytesRead = super.read(bytes, offset, length);
+        count(Math.max(0, bytesRead));
+        return bytesRead;
     }
 
-    private void count(int n) throws IOException {
-        if (left.addAndGet(-n) < 0) {
-            throw fault.get();
+    private void count(int bytesRead) throws IOException {
+        if (remainingBytes.addAndGet(-bytesRead) < 0) {
+            throw limitException.get();
         }
     }
 }

@@ -9,31 +9,33 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The directories that the environment names for a user's files, and what is in directories. */
+/** Finds a user's directories by the XDG Base Directory specification, and lists directories. */
 public final class Directories {
     private Directories() {}
 
     /**
-     * The directory for files of a kind; empty if the environment names none.
+     * Finds a directory of stretchc; empty if the environment names none.
      *
-     * @param own the variable with the directory itself
-     * @param xdg the variable of the XDG specification, for all programs
-     * @param home what the specification says without it, below the home directory
+     * @param overrideVariable the variable that overrides the directory
+     * @param xdgVariable the XDG variable for the base directory that all programs share
+     * @param defaultBelowHome the default base directory, relative to {@code HOME}
      */
-    public static Optional<Path> named(Map<String, String> environment, String own, String xdg, String home) {
-        return path(environment, own)
+    public static Optional<Path> named(
+            Map<String, String> environment, String overrideVariable, String xdgVariable, String defaultBelowHome) {
+        return readPath(environment, overrideVariable)
                 .map(Path::toAbsolutePath)
-                .or(() -> of(environment, xdg, home).map(d -> d.resolve("stretchc")));
+                .or(() -> of(environment, xdgVariable, defaultBelowHome).map(d -> d.resolve("stretchc")));
     }
 
-    /** The directory that all programs share for such files. */
-    public static Optional<Path> of(Map<String, String> environment, String xdg, String home) {
-        return path(environment, xdg)
+    /** Finds the XDG base directory that all programs share. */
+    public static Optional<Path> of(Map<String, String> environment, String xdgVariable, String defaultBelowHome) {
+        return readPath(environment, xdgVariable)
                 .filter(Path::isAbsolute) // the specification says to ignore others
-                .or(() -> path(environment, "HOME").map(h -> h.toAbsolutePath().resolve(home)));
+                .or(() -> readPath(environment, "HOME")
+                        .map(h -> h.toAbsolutePath().resolve(defaultBelowHome)));
     }
 
-    /** The files and directories in a directory, in order; none if it cannot be read. */
+    /** Lists the entries of a directory, sorted; empty if it cannot be read. */
     public static List<Path> list(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
@@ -42,7 +44,7 @@ public final class Directories {
         }
     }
 
-    private static Optional<Path> path(Map<String, String> environment, String variable) {
+    private static Optional<Path> readPath(Map<String, String> environment, String variable) {
         try {
             String text = environment.getOrDefault(variable, "");
             return text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text));

@@ -9,8 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Opens the files that a person names. A pipe is read like a file, as {@code stretchc validate <(...)} needs. A directory
- * and a device are refused before anything is read: {@code /dev/zero} never ends.
+ * Opens files that the user names. A pipe is read like a file, for {@code stretchc validate <(...)}. Directories and
+ * devices are rejected before anything is read, since {@code /dev/zero} never ends.
  */
 public final class InputFile {
     private static final int FORMAT_BITS = 0xf000;
@@ -19,97 +19,102 @@ public final class InputFile {
 
     private InputFile() {}
 
-    /** The reason why a file cannot be read; the message completes "cannot be read: ". */
-    public static final class Unreadable extends IOException {
-        private final boolean missing;
-
-        private Unreadable(String why, boolean missing) {
-            super(why);
-            this.missing = missing;
+    /** A file cannot be read. The message is a clause that follows "cannot be read: ". */
+    public static sealed class Unreadable extends IOException {
+        private Unreadable(String reason) {
+            super(reason);
         }
 
         /** Returns whether there is no such file. */
-        public boolean missing() {
-            return missing;
+        public boolean isMissing() {
+            return this instanceof MissingFileException;
         }
 
-        /** The reason. */
         public String why() {
             return String.valueOf(getMessage());
         }
     }
 
-    /** Opens a file by the name that a person gave it. */
+    private static final class MissingFileException extends Unreadable {
+        MissingFileException() {
+            super("there is no such file");
+        }
+    }
+
     public static InputStream open(String name) throws Unreadable {
         return open(path(name));
     }
 
-    /** Opens a file. */
     public static InputStream open(Path file) throws Unreadable {
         check(file);
         try {
             return Files.newInputStream(file);
         } catch (IOException e) {
-            throw new Unreadable("it cannot be opened; check its permissions", false);
+            throw new Unreadable("it cannot be opened; check its permissions");
         }
     }
 
     /**
-     * Reads a file of at most so many bytes into memory.
+     * Reads a file into memory, and fails if it is larger than the limit.
      *
-     * @param limit in bytes, whole megabytes
+     * @param maxBytes in bytes; a multiple of one megabyte
      */
-    public static byte[] read(Path file, int limit) throws Unreadable {
+    public static byte[] read(Path file, int maxBytes) throws Unreadable {
         try (InputStream in = open(file)) {
-            byte[] bytes = in.readNBytes(limit + 1);
-            if (bytes.length > limit) {
-                throw new Unreadable("it is larger than " + (limit >> 20) + " MB", false);
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                throw new Unreadable("it is larger than " + (maxBytes >> 20) + " MB");
             }
             return bytes;
         } catch (Unreadable e) {
             throw e;
         } catch (IOException e) {
-            throw new Unreadable("it cannot be read to its end; check the disk", false);
+            throw new Unreadable("it cannot be read to its end; check the disk");
         }
     }
 
-    /** The path of a name. */
     public static Path path(String name) throws Unreadable {
         try {
             return Path.of(name);
         } catch (InvalidPathException e) {
-            throw new Unreadable("the name is not a path", false);
+            throw new Unreadable("the name is not a path");
         }
     }
 
     /** Checks that this is a file or a pipe. */
     public static void check(Path file) throws Unreadable {
         if (Files.isDirectory(file)) {
-            throw new Unreadable("it is a directory", false);
+            throw new Unreadable("it is a directory");
         }
         try {
-            boolean modes = file.getFileSystem().supportedFileAttributeViews().contains("unix");
-            int kind = modes && Files.getAttribute(file, "unix:mode") instanceof Integer mode ? mode & FORMAT_BITS : 0;
-            if (kind == CHARACTER_DEVICE || kind == BLOCK_DEVICE) {
-                throw new Unreadable("it is a device, not a file", false);
+            boolean hasUnixModes =
+                    file.getFileSystem().supportedFileAttributeViews().contains("unix");
+            int fileType = hasUnixModes && Files.getAttribute(file, "unix:mode") instanceof Integer mode
+                    ? mode & FORMAT_BITS
+                    : 0;
+            if (fileType == CHARACTER_DEVICE || fileType == BLOCK_DEVICE) {
+                throw new Unreadable("it is a device, not a file");
             }
         } catch (NoSuchFileException e) {
-            throw new Unreadable("there is no such file", true);
+            throw new MissingFileException();
         } catch (Unreadable e) {
             throw e;
         } catch (IOException e) {
-            throw new Unreadable("it cannot be opened; check its permissions", false);
+            throw new Unreadable("it cannot be opened; check its permissions");
         }
     }
 
-    /** Checks that this is a file itself: in a directory that others filled, links and pipes are refused too. */
+    /**
+     * Checks that this is a regular file. For directories that others have filled, where links and pipes are not
+     * trusted.
+     */
     public static void checkOwn(Path file) throws Unreadable {
         if (Files.isSymbolicLink(file)) {
-            throw new Unreadable("it is a link", false);
+            throw new Unreadable("it is a link");
         }
         check(file);
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new Unreadable("it is a pipe, not a file", false);
+            throw new Unreadable("it is a pipe, not a file");
         }
     }
 }

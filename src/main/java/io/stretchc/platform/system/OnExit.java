@@ -2,12 +2,14 @@ package io.stretchc.platform.system;
 
 import java.time.Duration;
 
-/** Cleans up when the process is told to end (Ctrl-C, SIGTERM) before this is closed. */
+/**
+ * A shutdown hook for a limited time: it runs if the process is told to exit (Ctrl-C, SIGTERM) before this is closed.
+ */
 public final class OnExit implements AutoCloseable {
     private final Thread hook;
 
-    public OnExit(Runnable tidy) {
-        hook = Threads.atExit(tidy);
+    public OnExit(Runnable cleanup) {
+        hook = Threads.shutdownHook(cleanup);
         try {
             Runtime.getRuntime().addShutdownHook(hook);
         } catch (IllegalStateException e) {
@@ -15,31 +17,31 @@ public final class OnExit implements AutoCloseable {
         }
     }
 
-    /** Also makes the process end with this exit code. */
-    public OnExit(Runnable tidy, int code) {
+    /** Registers a hook that cleans up and then halts the process with this exit code. */
+    public OnExit(Runnable cleanup, int exitCode) {
         this(() -> {
-            tidy.run();
-            Runtime.getRuntime().halt(code);
+            cleanup.run();
+            Runtime.getRuntime().halt(exitCode);
         });
     }
 
     @Override
     public void close() {
-        removed();
+        tryRemove();
     }
 
-    /** Closes this; when the process is ending, waits until the cleaning up is done. */
-    public void closeOrAwait(Duration longest) {
-        if (!removed()) {
+    /** Removes the hook or, if the process is already exiting, waits until the hook has finished. */
+    public void closeOrAwait(Duration timeout) {
+        if (!tryRemove()) {
             try {
-                hook.join(longest.toMillis());
+                hook.join(timeout.toMillis());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }
     }
 
-    private boolean removed() {
+    private boolean tryRemove() {
         try {
             return Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {

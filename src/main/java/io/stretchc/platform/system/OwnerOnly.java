@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 
-/** Files and directories that only their owner can read, where the file system has owners. */
+/** Creates files and directories that only their owner can read, on file systems with POSIX permissions. */
 public final class OwnerOnly {
     private static final String FILE = "rw-------";
     private static final String DIRECTORY = "rwx------";

@@ -10,36 +10,36 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
-/** The only place that makes threads. All are daemons: none keeps the process alive. */
+/** Creates all threads of the program. They are daemons, so that none keeps the process alive. */
 public final class Threads {
     private Threads() {}
 
-    /** Starts a thread. */
     public static Thread start(String name, Runnable work) {
         var thread = daemon(name, work);
         thread.start();
         return thread;
     }
 
-    /** A pool of some threads with one name; the caller shuts it down. */
+    /** Creates a fixed thread pool, which the caller must shut down. */
     public static ExecutorService pool(String name, int size) {
         return Executors.newFixedThreadPool(size, work -> daemon(name, work));
     }
 
     /**
-     * Does several things at the same time; the results are in the order of the tasks. The first fault ends all of them.
+     * Runs tasks concurrently, and returns their results in the order of the tasks. The first failure cancels the rest.
      *
-     * @param most how many are done at a time
-     * @param kind the faults that a task may end with
-     * @param interrupted the fault of an interruption
+     * @param maxConcurrent the maximum number of tasks that run at once
+     * @param exceptionType the exception that a task may throw
+     * @param interrupted creates the exception for an interruption
      */
     public static <T, E extends Exception> List<T> together(
-            String name, int most, List<Callable<T>> tasks, Class<E> kind, Supplier<E> interrupted) throws E {
-        ExecutorService threads = pool(name, Math.max(1, most));
+            String name, int maxConcurrent, List<Callable<T>> tasks, Class<E> exceptionType, Supplier<E> interrupted)
+            throws E {
+        ExecutorService threads = pool(name, Math.max(1, maxConcurrent));
         try {
             var results = new ArrayList<T>();
             for (Future<T> future : tasks.stream().map(threads::submit).toList()) {
-                results.add(result(future, kind, interrupted));
+                results.add(result(future, exceptionType, interrupted));
             }
             return results;
         } finally {
@@ -48,42 +48,43 @@ public final class Threads {
     }
 
     /**
-     * Waits for what another thread does.
+     * Waits for the result of a task.
      *
-     * @param kind the faults that it may end with; any other is a bug
-     * @param interrupted the fault of an interruption
+     * @param exceptionType the exception that the task may throw; any other is a bug
+     * @param interrupted creates the exception for an interruption
      */
-    public static <T, E extends Exception> T result(Future<T> work, Class<E> kind, Supplier<E> interrupted) throws E {
+    public static <T, E extends Exception> T result(Future<T> work, Class<E> exceptionType, Supplier<E> interrupted)
+            throws E {
         try {
             return work.get();
         } catch (InterruptedException e) {
             throw interrupted(interrupted.get());
         } catch (ExecutionException e) {
-            if (kind.isInstance(e.getCause())) {
-                throw kind.cast(e.getCause());
+            if (exceptionType.isInstance(e.getCause())) {
+                throw exceptionType.cast(e.getCause());
             }
             throw new IllegalStateException("a thread failed", e.getCause());
         }
     }
 
-    /** Waits for what another thread does that can only fail as anything can. */
+    /** Waits for the result of a task that throws only unchecked exceptions. */
     public static <T> T result(Future<T> work) {
         return result(work, RuntimeException.class, () -> new IllegalStateException("interrupted"));
     }
 
-    /** The fault of a work that was interrupted; whoever waits next is, too. */
-    public static <E extends Exception> E interrupted(E fault) {
+    /** Restores the thread's interrupt flag, and returns the exception for the caller to throw. */
+    public static <E extends Exception> E interrupted(E exception) {
         Thread.currentThread().interrupt();
-        return fault;
+        return exception;
     }
 
-    /** A pool for work at fixed times. */
+    /** Creates a pool for scheduled tasks. */
     public static ScheduledExecutorService timers(String name, int size) {
         return Executors.newScheduledThreadPool(size, work -> daemon(name, work));
     }
 
-    /** A thread that the JVM starts when the process ends. */
-    static Thread atExit(Runnable work) {
+    /** Creates the thread of a shutdown hook. */
+    static Thread shutdownHook(Runnable work) {
         return new Thread(work, "interrupt");
     }
 

@@ -1,3 +1,5 @@
-/** Files that appear whole or not at all, their digests, threads, and what is done when the process ends. */
+/**
+ * Helpers for the operating system: atomic and private files, bounded input, file digests, threads and shutdown hooks.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.platform.system;

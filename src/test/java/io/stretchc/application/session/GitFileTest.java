@@ -9,6 +9,6 @@ class GitFileTest {
     @ParameterizedTest
     @CsvSource({"git:HEAD~1:topologies/prod.yaml, topologies/prod.yaml", "a:b.yaml, a:b.yaml"})
     void suggestedCommandsNameTheFileInTheWorkingTree(String name, String file) {
-        assertThat(GitFile.checkedOut(name)).isEqualTo(file);
+        assertThat(GitFile.toWorkingTreePath(name)).isEqualTo(file);
     }
 }

@@ -31,8 +31,8 @@ class LabDriverTest {
     @TempDir
     private Path home = Path.of("");
 
-    private MadeLab made(Path binary) throws Exception {
-        return MadeLab.of(home, binary, 21_500);
+    private LabFixture made(Path binary) throws Exception {
+        return LabFixture.of(home, binary, 21_500);
     }
 
     private Path binary = Path.of("");
@@ -44,7 +44,7 @@ class LabDriverTest {
 
     @Test
     void anEmptyStoreIsMadeEmptyBeforeTheStart() throws Exception {
-        MadeLab lab = made(binary);
+        LabFixture lab = made(binary);
         Path message = message(lab);
 
         lab.driver().start(new StartServer(SERVER, Role.SERVER, SITE, true));
@@ -54,7 +54,7 @@ class LabDriverTest {
 
     @Test
     void aStoreThatIsKeptIsKept() throws Exception {
-        MadeLab lab = made(binary);
+        LabFixture lab = made(binary);
         Path message = message(lab);
 
         lab.driver().start(new StartServer(SERVER, Role.SERVER, SITE, false));
@@ -78,7 +78,7 @@ class LabDriverTest {
 
     @Test
     void whatDoesNotRunIsNeitherRetaggedNorReloadedNorCopied() throws Exception {
-        MadeLab lab = made(binary);
+        LabFixture lab = made(binary);
         String before = Files.readString(lab.server().configuration());
 
         for (Outcome outcome : List.of(
@@ -114,7 +114,7 @@ class LabDriverTest {
         }
     }
 
-    private static Path message(MadeLab lab) throws IOException {
+    private static Path message(LabFixture lab) throws IOException {
         Path file = lab.server().store().resolve("jetstream/1.blk");
         Files.createDirectories(file.getParent());
         return Files.writeString(file, "a message");

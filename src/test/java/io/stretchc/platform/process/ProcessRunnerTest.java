@@ -30,7 +30,7 @@ class ProcessRunnerTest {
         ProcessResult result = run("echo \"$1\"; echo \"$WORD in $(pwd -P)\" >&2; exit 7", LONG);
 
         assertThat(result)
-                .extracting(ProcessResult::ending, ProcessResult::exit)
+                .extracting(ProcessResult::ending, ProcessResult::exitCode)
                 .containsExactly(Ending.EXITED, 7);
         assertThat(result.out()).isEqualTo("an argument; $(not run)\n");
         assertThat(result.err())

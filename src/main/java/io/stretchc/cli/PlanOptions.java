@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that {@code plan} and all of its scenarios share. */
-final class PlanChoices {
+final class PlanOptions {
 
     @Option(
             names = "--snapshot",

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options of the commands that compare a live cluster, or a snapshot of one, with a topology. */
-final class LookOptions {
+/** The options that select the source of a cluster's state: a live cluster, or a snapshot file. */
+final class ClusterSourceOptions {
 
     @Option(
             names = "--snapshot",
@@ -28,14 +28,14 @@ final class LookOptions {
     @Mixin
     final ConnectionOptions connectionOptions = new ConnectionOptions();
 
-    /** What a command does with the topology and the cluster. */
+    /** The part of a command that runs while the connections to the cluster are open. */
     interface Comparison {
         ExitCode run(LiveTopology topology, LiveSource live) throws QueryFault, CredentialsException;
     }
 
-    /** Reads the topology, and compares. */
+    /** Reads the topology, runs the comparison, and closes any connections that it opened. */
     ExitCode compare(Console console, String file, Comparison comparison) throws QueryFault, CredentialsException {
-        LiveTopology topology = live()
+        LiveTopology topology = isLive()
                 ? LiveTopology.load(file, console, connectionOptions.connection())
                 : LiveTopology.load(file, console);
         try (var live = new LiveSource(connectionOptions.connection(), console, topology.topology())) {
@@ -43,31 +43,31 @@ final class LookOptions {
         }
     }
 
-    /** What ends a further command about the same cluster: the topology and the options of the login. */
-    String typed(String file) {
+    /** Formats the topology file and the connection options for a suggested command to the same cluster. */
+    String clusterArguments(String file) {
         return ShownWord.of(file) + connectionOptions.connection().typed();
     }
 
-    /** Returns whether the cluster is live; otherwise, a snapshot of it is read. */
-    boolean live() {
+    boolean isLive() {
         return snapshotFile == null;
     }
 
     /** Observes the cluster, or reads the snapshot. */
-    ClusterSnapshot look(Console console, LiveSource live) throws QueryFault, CredentialsException {
+    ClusterSnapshot observe(Console console, LiveSource live) throws QueryFault, CredentialsException {
         return snapshotFile == null ? live.look() : SnapshotFile.read(snapshotFile, console);
     }
 
     /** Observes every partition of a live cluster, for commands that report a split-brain instead of refusing. */
     Survey survey(Console console, LiveTopology topology, LiveSource live) throws QueryFault, CredentialsException {
-        return live() ? live.survey() : Survey.of(topology.topology(), look(console, live));
+        return isLive() ? live.survey() : Survey.of(topology.topology(), observe(console, live));
     }
 
     /**
-     * Returns whether the addresses lead to another cluster, and says so: then there is nothing to compare. Names the clusters
-     * that are connected to this one.
+     * Prints which other clusters were seen.
+     *
+     * @return whether the addresses lead to a different cluster, so that the command must refuse
      */
-    static boolean refuses(Console console, Census census) {
+    static boolean reportOtherClusters(Console console, Census census) {
         if (census.twoClusters()) {
             CensusText.of(census).forEach(console::say);
         } else if (!census.connected().isEmpty()) {

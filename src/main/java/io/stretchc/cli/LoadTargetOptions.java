@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The cluster and the account that a load writes to and an audit reads from. */
-final class LabTarget {
+final class LoadTargetOptions {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "TOPOLOGY", description = "Topology file of the cluster.")
     private @Nullable String topologyFile;
@@ -40,14 +40,14 @@ final class LabTarget {
 
     /** Reads the topology argument, or else the topology of the default lab; null if there is neither. */
     @Nullable
-    ResolvedTopology topology(Console console) throws CredentialsException {
+    ResolvedTopology readTopology(Console console) throws CredentialsException {
         String file = topologyFile != null
                 ? topologyFile
                 : connectionOptions.findLabTopologyFile(console).orElse(null);
         return AbstractCommand.readOptionalTopology(console, file);
     }
 
-    Optional<LabState> lab(Console console, @Nullable ResolvedTopology topology) throws CredentialsException {
+    Optional<LabState> findLab(Console console, @Nullable ResolvedTopology topology) throws CredentialsException {
         return connectionOptions
                 .connection()
                 .findLocalCluster(console, topology)
@@ -59,10 +59,10 @@ final class LabTarget {
      * If there are only the credentials from the connection options, they are taken to be for the account of the
      * streams.
      */
-    Account account(Console console, @Nullable ResolvedTopology topology, @Nullable String wanted)
+    Account chooseAccount(Console console, @Nullable ResolvedTopology topology, @Nullable String defaultAccount)
             throws CredentialsException {
         Logins logins = connectionOptions.connection().logins(console, topology);
-        String name = accountName == null ? wanted : accountName;
+        String name = accountName == null ? defaultAccount : accountName;
         if (logins.accounts().isEmpty() && accountName == null) {
             return new Account("", logins.system(), logins);
         }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of all drill commands: the network of the lab, whether to keep it, and the output format. */
-final class DrillPlace {
+final class DrillLabOptions {
 
     @Mixin
     final LabNetworkOptions network = new LabNetworkOptions();
@@ -25,14 +25,21 @@ final class DrillPlace {
     ViewFormat format = ViewFormat.text;
 
     /** Prints the results of several drills, and returns the exit code for them. */
-    ExitCode show(Console console, List<DrillReport> reports) {
+    ExitCode printReports(Console console, List<DrillReport> reports) {
         format.print(console, () -> DrillView.json(reports), s -> DrillText.table(reports, s));
         return reports.stream().allMatch(r -> r.outcome().good()) ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
-    DrillRequest request(@Nullable String to, @Nullable String lost, boolean killApply, int rate)
+    DrillRequest toRequest(@Nullable String newTopologyFile, @Nullable String lostSite, boolean killApply, int rate)
             throws LocalServerException {
         return new DrillRequest(
-                to, lost, killApply, rate, network.firstPort, network.usesNamespaces, network.distance(), keep);
+                newTopologyFile,
+                lostSite,
+                killApply,
+                rate,
+                network.firstPort,
+                network.usesNamespaces,
+                network.distance(),
+                keep);
     }
 }

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** A lab of the stretched cluster, of which nothing is started, and the driver of its servers. */
-public record MadeLab(LocalServer server, LabDriver driver) {
+public record LabFixture(LocalServer server, LabDriver driver) {
     private static final LabName NAME = new LabName("test");
 
     /** Secrets that everybody knows. */
@@ -26,7 +26,7 @@ public record MadeLab(LocalServer server, LabDriver driver) {
      *
      * @param firstPort of its servers
      */
-    public static MadeLab of(Path directory, Path binary, int firstPort) throws LocalServerException {
+    public static LabFixture of(Path directory, Path binary, int firstPort) throws LocalServerException {
         LabHome home =
                 LabHome.of(Map.of("STRETCHC_STATE", directory.resolve("state").toString()));
         var plan = new LabPlan(
@@ -44,7 +44,7 @@ public record MadeLab(LocalServer server, LabDriver driver) {
                     .filter(s -> s.name().text().equals("us_1"))
                     .findFirst()
                     .orElseThrow();
-            return new MadeLab(
+            return new LabFixture(
                     us1,
                     new LabDriver(home, NAME, "STRETCH", Map.of(), directory.resolve("copies"), v -> Path.of("none")));
         }

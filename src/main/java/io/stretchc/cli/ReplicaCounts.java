@@ -16,37 +16,42 @@ import org.jspecify.annotations.Nullable;
  * For replicas that {@code lab audit} could not read, adds the message counts that their servers report to the system
  * account.
  */
-final class CopyCounts {
-    private CopyCounts() {}
+final class ReplicaCounts {
+    private ReplicaCounts() {}
 
     /** Appends the counts to the reasons why replicas were not read. Changes nothing if the cluster is unreachable. */
-    static List<StreamCopies> added(
-            Clock clock, List<StreamCopies> copies, LabTarget.Account account, @Nullable ResolvedTopology topology) {
+    static List<StreamCopies> addReportedCounts(
+            Clock clock,
+            List<StreamCopies> copies,
+            LoadTargetOptions.Account account,
+            @Nullable ResolvedTopology topology) {
         if (account.name().isEmpty() || copies.stream().allMatch(c -> c.unread().isEmpty())) {
             return copies;
         }
         try (var live = LiveCluster.connect(clock, account.logins())) {
-            ClusterSnapshot seen = live.observe(LiveCluster.expected(topology));
-            return copies.stream().map(c -> added(c, account.name(), seen)).toList();
+            ClusterSnapshot snapshot = live.observe(LiveCluster.expected(topology));
+            return copies.stream()
+                    .map(c -> addToStream(c, account.name(), snapshot))
+                    .toList();
         } catch (QueryFault e) {
             return copies;
         }
     }
 
-    private static StreamCopies added(StreamCopies copies, String account, ClusterSnapshot seen) {
-        Optional<StreamState> stream = seen.stream(account, copies.stream());
+    private static StreamCopies addToStream(StreamCopies copies, String account, ClusterSnapshot snapshot) {
+        Optional<StreamState> stream = snapshot.stream(account, copies.stream());
         if (stream.isEmpty()) {
             return copies;
         }
         var unread = new TreeMap<>(copies.unread());
-        for (StreamState.Copy copy : stream.get().now().copies()) {
+        for (StreamState.Copy replica : stream.get().now().copies()) {
             unread.computeIfPresent(
-                    copy.server().text(),
-                    (server, why) -> why + "; it reports that it holds "
-                            + (copy.messages() == 0
+                    replica.server().text(),
+                    (server, reason) -> reason + "; it reports that it holds "
+                            + (replica.messages() == 0
                                     ? "no messages"
-                                    : copy.messages() + " messages, sequences " + copy.firstSequence() + " to "
-                                            + copy.lastSequence()));
+                                    : replica.messages() + " messages, sequences " + replica.firstSequence() + " to "
+                                            + replica.lastSequence()));
         }
         return new StreamCopies(copies.stream(), copies.leader(), copies.others(), unread, copies.floors());
     }

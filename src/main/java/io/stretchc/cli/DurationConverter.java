@@ -8,15 +8,15 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses a duration on the command line, such as {@code 30s} or {@code 5m}: more than zero, and at most a week. */
-final class DurationOption implements ITypeConverter<Duration> {
-    private static final BigDecimal LONGEST =
+final class DurationConverter implements ITypeConverter<Duration> {
+    private static final BigDecimal MAX_NANOS =
             BigDecimal.valueOf(Duration.ofDays(7).toNanos());
 
     @Override
     public Duration convert(String value) {
         return Age.parse(value)
-                .filter(a -> !a.none() && a.nanoseconds().compareTo(LONGEST) <= 0)
-                .map(a -> Duration.ofNanos(a.nanoseconds().longValue()))
+                .filter(age -> !age.none() && age.nanoseconds().compareTo(MAX_NANOS) <= 0)
+                .map(age -> Duration.ofNanos(age.nanoseconds().longValue()))
                 .orElseThrow(() -> new TypeConversionException(
                         Messages.of(value) + " is not a duration such as 30s or 5m, at most 7d"));
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Reports an invalid command line: the mistake, a suggestion if there is one, and the synopsis. */
-final class WrongUsage implements CommandLine.IParameterExceptionHandler {
+final class UsageErrorHandler implements CommandLine.IParameterExceptionHandler {
     @Override
     public int handleParseException(ParameterException e, String[] args) {
         CommandLine command = e.getCommandLine();

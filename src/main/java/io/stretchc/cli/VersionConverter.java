@@ -7,19 +7,19 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses a nats-server version on the command line. */
-final class VersionOption implements ITypeConverter<ServerVersion> {
+final class VersionConverter implements ITypeConverter<ServerVersion> {
     @Override
     public ServerVersion convert(String value) {
         ServerVersion version = ServerVersion.parse(value)
                 .orElseThrow(() -> new TypeConversionException("`" + value + "` is not a version such as 2.12.15"));
         if (KnownReleases.skips(version)) {
-            throw new TypeConversionException(skipped(version));
+            throw new TypeConversionException(describeSkipped(version));
         }
         return version;
     }
 
-    /** Says that there is no such release, and which ones are next to it. */
-    static String skipped(ServerVersion version) {
+    /** Describes a version number that was never released, and names its neighbours. */
+    static String describeSkipped(ServerVersion version) {
         return "nats-server " + version + " was never released; the releases next to it are "
                 + Messages.all(KnownReleases.nextTo(version));
     }

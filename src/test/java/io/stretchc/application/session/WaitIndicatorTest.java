@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What a command waits for, as a person sees it. */
-class WaitingTest {
+class WaitIndicatorTest {
     private static final String CLEAR = "\r\u001b[K";
 
     private final StringWriter shown = new StringWriter();
@@ -51,7 +51,7 @@ class WaitingTest {
     private void pass(Console console, int seconds) {
         for (int i = 0; i < seconds; i++) {
             clock.pause(Duration.ofSeconds(1));
-            console.waiting().show();
+            console.waitIndicator().refresh();
         }
     }
 
