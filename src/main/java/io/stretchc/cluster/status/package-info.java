@@ -17,10 +17,10 @@
  *
  * <p>A check normally reports one defect under two names. The {@link Invariant} is the rule that is violated, such as
  * IV203, "All replicas are current"; every invariant gets a {@link Verdict}, even if nothing is wrong. The {@link
- * ProblemKind} is the symptom, such as {@link ProblemKind#CATCHING_UP} or {@link ProblemKind#REPLICA_STORAGE_FULL}, and decides
- * whether the cluster counts as degraded. The relation is many-to-many, and is stated where a check reports. A warning
- * has a kind but no invariant, so it cannot fail {@code verify}. A consequence of another problem has an invariant but
- * no kind, so {@code status} does not repeat it. {@link HealthChecks} explains how to add a check.
+ * ProblemKind} is the symptom, such as {@link ProblemKind#CATCHING_UP} or {@link ProblemKind#REPLICA_STORAGE_FULL}, and
+ * decides whether the cluster counts as degraded. The relation is many-to-many, and is stated where a check reports. A
+ * warning has a kind but no invariant, so it cannot fail {@code verify}. A consequence of another problem has an
+ * invariant but no kind, so {@code status} does not repeat it. {@link HealthChecks} explains how to add a check.
  *
  * <h2>Partitions</h2>
  *
