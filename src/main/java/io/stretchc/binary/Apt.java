@@ -11,16 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs apt for a suite that is not among the machine's package sources, with the same mirror and the same keys.
- * Sources, state and cache are private to the call. Nothing is installed, root is not needed, and the hooks that the
- * machine runs after an update are disabled.
+ * Runs apt for a suite that is not among the machine's package sources, with the machine's mirror and keys. Sources,
+ * state and cache are kept in a work directory. Nothing is installed, root is not needed, and the machine's update
+ * hooks are disabled.
  */
 record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
     private static final String PACKAGE_NAME = "nats-server";
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Reads the package list of a suite into {@code area}, an empty directory. */
+    /** Downloads the package list of a suite into an empty work directory. */
     static Apt forSuite(ProcessRunner runner, SearchPath path, AptSources mirror, String suite, Path workDirectory)
             throws BinarySourceException, IOException {
         var apt = new Apt(runner, path, workDirectory);
@@ -28,7 +28,7 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
         Files.createDirectories(workDirectory.resolve("cache/archives/partial"));
         Files.writeString(workDirectory.resolve("debian.sources"), sourcesFile(mirror, suite));
         Files.writeString(workDirectory.resolve("apt.conf"), "#clear APT::Update;\nAPT::Update::Error-Mode \"any\";\n");
-        apt.run("apt-get", DOWNLOAD_TIMEOUT, "update");
+        apt.runApt("apt-get", DOWNLOAD_TIMEOUT, "update");
         // apt before 2.1.15 has no Error-Mode: it only warns about a list that it could not download
         if (Directories.list(workDirectory.resolve("state/lists")).stream()
                 .noneMatch(f -> f.toString().contains("_Packages"))) {
@@ -46,10 +46,10 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
     /** Returns the versions of the package, as Debian writes them. */
     List<String> versions() throws BinarySourceException {
         return parseMadison(
-                run("apt-cache", LOOKUP_TIMEOUT, "madison", PACKAGE_NAME).out());
+                runApt("apt-cache", LOOKUP_TIMEOUT, "madison", PACKAGE_NAME).out());
     }
 
-    /** Reads the second column of {@code nats-server | 2.10.27-1+b2 | URI trixie/main amd64 Packages}. */
+    /** Extracts the versions from lines such as {@code nats-server | 2.10.27-1+b2 | URI trixie/main amd64 Packages}. */
     static List<String> parseMadison(String text) {
         return text.lines()
                 .map(l -> l.split("\\|", -1))
@@ -61,7 +61,7 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
 
     /** Downloads the package and unpacks it, without installing it. */
     Path downloadAndUnpack(String debianVersion) throws BinarySourceException, IOException {
-        run("apt-get", DOWNLOAD_TIMEOUT, "download", PACKAGE_NAME + "=" + debianVersion);
+        runApt("apt-get", DOWNLOAD_TIMEOUT, "download", PACKAGE_NAME + "=" + debianVersion);
         Path root = workDirectory.resolve("unpacked");
         Path file = Directories.list(workDirectory).stream()
                 .filter(f -> f.toString().endsWith(".deb"))
@@ -77,7 +77,7 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
         return root;
     }
 
-    private ProcessResult run(String program, Duration timeout, String... arguments) throws BinarySourceException {
+    private ProcessResult runApt(String program, Duration timeout, String... arguments) throws BinarySourceException {
         var command = new ArrayList<String>();
         command.add(path.require(program));
         command.addAll(List.of("-q", "-c", workDirectory.resolve("apt.conf").toString()));

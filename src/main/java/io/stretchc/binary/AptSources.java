@@ -16,11 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A package source of this machine, as apt reads it (sources.list(5)).
+ * A package source of this machine, as sources.list(5) defines it.
  *
  * @param uris mirrors of the same archive
- * @param signedBy the key rings as written: key ring files, or a whole key over several lines; empty when apt uses
- *     its trusted keys
+ * @param signedBy key ring files, or an inline key of several lines; empty if apt uses its trusted keys
  */
 record AptSources(List<String> uris, List<String> suites, List<String> components, String signedBy) {
     private static final Pattern ONE_LINE_ENTRY =
@@ -32,10 +31,11 @@ record AptSources(List<String> uris, List<String> suites, List<String> component
         var entries = new ArrayList<AptSources>(parseOneLineFormat(readOrEmpty(aptDirectory.resolve("sources.list"))));
         for (Path file : Directories.list(aptDirectory.resolve("sources.list.d"))) {
             String name = file.toString();
-            entries.addAll(
-                    name.endsWith(".list")
-                            ? parseOneLineFormat(readOrEmpty(file))
-                            : name.endsWith(".sources") ? parseDeb822(readOrEmpty(file)) : List.of());
+            if (name.endsWith(".list")) {
+                entries.addAll(parseOneLineFormat(readOrEmpty(file)));
+            } else if (name.endsWith(".sources")) {
+                entries.addAll(parseDeb822(readOrEmpty(file)));
+            }
         }
         return entries;
     }
@@ -76,7 +76,7 @@ record AptSources(List<String> uris, List<String> suites, List<String> component
                 .toList();
     }
 
-    /** The value of a field; a line that begins with a blank continues the line before it. */
+    /** Returns the value of a field. A line that begins with a blank continues the previous line. */
     private static String field(String stanza, String name) {
         Matcher value =
                 Pattern.compile("(?im)^" + name + ":[ \t]*(.*(?:\n[ \t].*)*)").matcher(stanza);
@@ -87,7 +87,7 @@ record AptSources(List<String> uris, List<String> suites, List<String> component
         return Stream.of(text.strip().split("\\s+")).filter(w -> !w.isEmpty()).toList();
     }
 
-    /** Returns the source that is most certainly Debian's archive. */
+    /** Returns the source that is most likely to be Debian's own archive. */
     static Optional<AptSources> findDebianArchive(List<AptSources> all) {
         return all.stream()
                 .filter(e -> e.debianScore() > 0)
@@ -96,8 +96,8 @@ record AptSources(List<String> uris, List<String> suites, List<String> component
     }
 
     /**
-     * Rates how certain it is that this source is Debian's own archive and not another vendor's; 0 when it is not.
-     * The key ring is the best sign, then the path. The host name says nothing, since a mirror can have any.
+     * Rates from 0 to 3 how likely this source is Debian's own archive, and not that of another vendor. The key ring is
+     * the best evidence, then the path. The host name is none, because a mirror can have any.
      */
     private int debianScore() {
         boolean hasMainPackages = uris.stream().anyMatch(u -> !u.startsWith("cdrom:"))
@@ -110,6 +110,9 @@ record AptSources(List<String> uris, List<String> suites, List<String> component
             return 3;
         }
         String path = uris.get(0).toLowerCase(Locale.ROOT).replaceFirst("^[^/]*//[^/]*", "");
-        return path.matches(".*/debian/*") ? 2 : path.contains("debian") && !path.contains("security") ? 1 : 0;
+        if (path.matches(".*/debian/*")) {
+            return 2;
+        }
+        return path.contains("debian") && !path.contains("security") ? 1 : 0;
     }
 }

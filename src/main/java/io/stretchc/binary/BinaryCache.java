@@ -21,15 +21,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * The cache of nats-server binaries: {@code <root>/nats-server/<version>/nats-server}. A file appears there only when
- * it is complete, executable, and has reported its version. Its SHA-256 stands beside it, in {@code nats-server.sha256},
- * and is compared before the binary runs again; a binary that somebody put there by hand has none.
+ * The cache of nats-server binaries, at {@code ROOT/nats-server/VERSION/nats-server}. A file appears there only when it
+ * is complete and executable, and has reported its version. Its SHA-256 is stored beside it in {@code
+ * nats-server.sha256}, and is checked before the binary is used again. A binary that was put there manually has no
+ * checksum.
  */
 final class BinaryCache {
-    /**
-     * Locks within this process. A file lock keeps other processes out, but between threads of one process it fails
-     * instead of waiting.
-     */
+    /** A file lock keeps other processes out, but between threads of one process it fails instead of waiting. */
     private static final ConcurrentMap<Path, ReentrantLock> THREAD_LOCKS = new ConcurrentHashMap<>();
 
     private final Path binaries;
@@ -48,12 +46,11 @@ final class BinaryCache {
                         "Set STRETCHC_CACHE to a directory."));
     }
 
-    /** Returns the path of the binary of a release. */
     Path pathOf(ServerVersion version) {
         return binaries.resolve(version.toString()).resolve("nats-server");
     }
 
-    /** Returns the releases in the cache, newest first. */
+    /** Returns the versions in the cache, newest first. */
     List<ServerVersion> versions() {
         return Directories.list(binaries).stream()
                 .map(d -> Objects.requireNonNull(d.getFileName()).toString())
@@ -63,12 +60,12 @@ final class BinaryCache {
                 .toList();
     }
 
-    /** Work to do while no other process or thread changes the binary of the same release. */
+    /** Work that needs exclusive access to the binary of one version. */
     interface Work<T> {
         T run() throws BinaryException;
     }
 
-    /** Does the work under the lock of the release, and reports progress when it has to wait for the lock. */
+    /** Runs the work under the lock of a version, and reports progress if it has to wait for the lock. */
     <T> T withLock(ServerVersion version, Consumer<String> progress, Work<T> work) throws BinaryException {
         Path binary = pathOf(version);
         ReentrantLock threadLock = THREAD_LOCKS.computeIfAbsent(binary, p -> new ReentrantLock());
@@ -91,11 +88,12 @@ final class BinaryCache {
     private static void lock(FileChannel file, ServerVersion version, Consumer<String> progress) throws IOException {
         if (file.tryLock() == null) {
             progress.accept("nats-server " + version + ": another process is fetching it; waiting until it has ended");
-            file.lock(); // every source has a time limit, and the lock of a dead process is released
+            file.lock(); // This wait is bounded: every source has a timeout, and the lock of a dead process is
+            // released.
         }
     }
 
-    /** Moves a file into the cache if it is the wanted release. The caller must hold the lock ({@link #withLock}). */
+    /** Copies a file into the cache, if it reports the wanted version. The caller must be inside {@link #withLock}. */
     Path install(ServerVersion version, Path file, VersionProbe probe) throws BinarySourceException, IOException {
         Path binary = pathOf(version);
         Path temporary = Files.createTempFile(Objects.requireNonNull(binary.getParent()), ".nats-server-", ".tmp");
@@ -121,7 +119,7 @@ final class BinaryCache {
         }
     }
 
-    /** Returns whether the binary of a release is as it was when it was fetched. */
+    /** Returns whether a binary matches its checksum, or has none. */
     boolean isIntact(ServerVersion version) {
         Path binary = pathOf(version);
         try {

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** There is no usable binary. The message has several lines: which one, the reasons, and what to do. */
+/** There is no usable binary. The message has several lines: the problem, its reasons, and the remedies. */
 public final class BinaryException extends StretchcException {
     /**
-     * A fault.
+     * Creates the exception.
      *
      * @param reasons what was tried, one line each
-     * @param remedies the ways to solve it, one line each
+     * @param remedies what the user can do, one line each
      */
     BinaryException(String message, List<String> reasons, String... remedies) {
         super(
@@ -21,7 +21,7 @@ public final class BinaryException extends StretchcException {
                         .collect(Collectors.joining("\n")));
     }
 
-    /** The same in one line. */
+    /** Returns the message as a single line. */
     public String line() {
         return getMessage().replace('\n', ' ');
     }

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 
 /**
  * Finds a nats-server of a wanted version: in {@code STRETCHC_NATS_SERVER}, then on {@code PATH}, then in the cache.
- * Downloads one into the cache only when it is asked to. Every candidate is asked for its version; its file name
+ * Only the {@code fetch} methods download one. Every candidate is run with {@code --version}, because its file name
  * proves nothing.
  */
 public final class BinaryFinder {
@@ -36,10 +36,10 @@ public final class BinaryFinder {
     /**
      * Creates a finder.
      *
-     * @param environment the variables, including {@code PATH}, that decide; every program that is run gets them too
-     * @param progress takes a line for each step that takes time and for each file that is skipped
-     * @param clock measures how long a download took
-     * @throws BinaryFault when there is no directory for the cache
+     * @param environment the variables that configure the search, including {@code PATH}; child processes get them too
+     * @param progress receives a line for each slow step and for each file that is skipped
+     * @param clock measures how long a download takes
+     * @throws BinaryException if the environment names no directory for the cache
      */
     public BinaryFinder(Map<String, String> environment, Consumer<String> progress, InstantSource clock)
             throws BinaryException {
@@ -73,7 +73,7 @@ public final class BinaryFinder {
     /**
      * Returns a binary that is on this machine; never downloads one.
      *
-     * @throws BinaryFault when {@code STRETCHC_NATS_SERVER} names something that is not a usable nats-server
+     * @throws BinaryException when {@code STRETCHC_NATS_SERVER} names something that is not a usable nats-server
      */
     public Optional<ServerBinary> find(WantedVersion wanted) throws BinaryException {
         return localBinaries.findFirst(wanted, progress);
@@ -99,21 +99,23 @@ public final class BinaryFinder {
         }
         ServerVersion version = wanted.lowest();
         return cache.withLock(version, progress, () -> {
-            // the process that held the lock may have downloaded it
+            // The previous holder of the lock may have downloaded it.
             Optional<ServerBinary> cached = localBinaries.findCached(version, line -> {});
             return cached.isPresent() ? cached.get() : download(version, automaticSources(), notes);
         });
     }
 
     /**
-     * Downloads a release from one source, even when it is on this machine already, and replaces the file in the
-     * cache.
+     * Downloads a version from one source, even if it is on this machine already, and replaces the file in the cache.
      */
     public ServerBinary fetchFrom(SourceName name, ServerVersion version) throws BinaryException {
         return cache.withLock(version, progress, () -> download(version, List.of(name), List.of()));
     }
 
-    /** The sources that are tried without being named. Nothing ties the wheel to the NATS project, so it is not among them. */
+    /**
+     * Returns the sources that are tried by default. The wheel is not among them, because nothing ties it to the NATS
+     * project.
+     */
     private List<SourceName> automaticSources() {
         return sources.keySet().stream().filter(s -> s != SourceName.WHEEL).toList();
     }

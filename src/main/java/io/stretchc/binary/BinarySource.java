@@ -5,19 +5,23 @@ import io.stretchc.platform.system.FileHash;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A place from which nats-server binaries can be fetched. Every call ends within a bounded time. */
+/** A source from which nats-server binaries can be fetched. Every call ends within a bounded time. */
 interface BinarySource {
     /**
-     * Fetches a release. The caller checks the file by asking it for its version.
+     * Fetches the binary of a version. The caller checks that it reports that version.
      *
      * @param work an empty directory for temporary files, which the caller removes
      * @return the executable, inside {@code work}
-     * @throws SourceFault when this source does not have the release, with the reason
-     * @throws IOException when {@code work} cannot be used
+     * @throws BinarySourceException if this source cannot provide the version
+     * @throws IOException if {@code work} cannot be used
      */
     Path fetch(ServerVersion version, Path work) throws BinarySourceException, IOException;
 
-    /** Refuses a file whose digest is not the expected one. */
+    /**
+     * Checks the SHA-256 of a file.
+     *
+     * @param digestSource where the expected digest is from, for the error message
+     */
     static void verifyChecksum(Path file, String expectedDigest, String digestSource)
             throws BinarySourceException, IOException {
         String digest = FileHash.of(file);

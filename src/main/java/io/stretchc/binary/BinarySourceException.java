@@ -2,7 +2,7 @@ package io.stretchc.binary;
 
 import io.stretchc.language.diag.StretchcException;
 
-/** A source does not have what was asked for. The message is the reason, in half a sentence. */
+/** A source cannot provide a binary. The message is the reason, as a clause. */
 sealed class BinarySourceException extends StretchcException permits ChecksumException {
     BinarySourceException(String reason) {
         super(Kind.UNREACHABLE, reason);

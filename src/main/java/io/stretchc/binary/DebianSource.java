@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The package {@code nats-server} of a Debian suite, from the mirror that this machine uses. A released suite keeps
- * the minor version that it was released with (bookworm 2.9, trixie 2.10), so it is asked for that one only; sid
- * changes, and is asked for every other version. A question costs an update of 9 to 11 MB; the answer is remembered.
+ * Fetches the package {@code nats-server} from the Debian mirror that this machine uses. A released suite keeps its
+ * minor version (bookworm 2.9, trixie 2.10), so it is searched only for that one. sid changes, and is searched for
+ * every version. A search downloads a package list of 9 to 11 MB, so its result is remembered.
  */
 final class DebianSource implements BinarySource {
     private static final List<Suite> RELEASED_SUITES =
@@ -32,7 +32,7 @@ final class DebianSource implements BinarySource {
     /**
      * Creates the source.
      *
-     * @param aptDirectory apt's configuration directory
+     * @param aptDirectory apt's configuration directory, normally {@code /etc/apt}
      */
     DebianSource(Map<String, String> environment, Path aptDirectory) {
         this.environment = environment;
@@ -83,7 +83,10 @@ final class DebianSource implements BinarySource {
                 .findFirst();
     }
 
-    /** Strips {@code 1:2.10.27+ds-1+b2} of its epoch, Debian's revision, and the mark of a repacked source. */
+    /**
+     * Returns the upstream part of a version such as {@code 1:2.10.27+ds-1+b2}, without epoch, repack suffix and
+     * revision.
+     */
     static String upstreamVersion(String debianVersion) {
         String text = debianVersion.substring(debianVersion.indexOf(':') + 1);
         int revision = text.lastIndexOf('-');

@@ -31,7 +31,7 @@ final class Download {
         this.environment = environment;
     }
 
-    /** Writes the content of the address into a file. */
+    /** Downloads a URL into a file. */
     void toFile(Path file, URI address, Duration timeout, long maxBytes) throws BinarySourceException {
         var builder =
                 HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NORMAL);
@@ -53,7 +53,7 @@ final class Download {
         }
     }
 
-    /** Waits for the whole download: a time limit of the request would end with the headers. */
+    /** Enforces the timeout on the entire download. The timeout of an HTTP request covers only the headers. */
     private static int await(Future<Integer> download, Duration timeout) throws BinarySourceException {
         try {
             return download.get(timeout.toMillis(), TimeUnit.MILLISECONDS);

@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The proxy of {@code https_proxy}, with the exceptions of {@code no_proxy}; both may be written in upper case. */
+/**
+ * Selects the proxy of {@code https_proxy}, except for the hosts in {@code no_proxy}. Both names may be in upper case.
+ */
 final class EnvironmentProxy extends ProxySelector {
     private static final int HTTP_PORT = 80;
 
@@ -34,7 +36,7 @@ final class EnvironmentProxy extends ProxySelector {
     /**
      * Makes a client use the proxy of this environment, if it has one.
      *
-     * @throws SourceFault if the proxy cannot be used; it is never bypassed
+     * @throws BinarySourceException if the proxy cannot be used; it is never bypassed
      */
     static void configure(HttpClient.Builder client, Map<String, String> environment) throws BinarySourceException {
         String address = variable(environment, "https_proxy");
@@ -94,7 +96,7 @@ final class EnvironmentProxy extends ProxySelector {
 
     @Override
     public void connectFailed(URI target, SocketAddress address, IOException failure) {
-        // the download reports it
+        // The download reports the failure.
     }
 
     /** Gives the credentials to the proxy, and to no other server. */

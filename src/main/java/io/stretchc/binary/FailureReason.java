@@ -8,7 +8,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/** Says in half a sentence what an exception means. */
+/** Describes an I/O or network exception as a clause for a message. */
 final class FailureReason {
     private FailureReason() {}
 

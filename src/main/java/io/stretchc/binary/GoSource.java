@@ -19,11 +19,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Builds the release from source with this machine's Go, as the NATS project builds it: without cgo, with trimmed
- * paths. The version number is in the source (server/const.go), so the binary reports it.
+ * Builds nats-server from source with this machine's Go, as the NATS project does: without cgo, and with trimmed paths.
+ * The version number is in the source (server/const.go), so the binary reports it.
  */
 record GoSource(Map<String, String> environment) implements BinarySource {
-    /** 67 s were measured with nothing cached on two busy cores. */
+    /** A build without caches took 67 s on two busy cores. */
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
@@ -35,7 +35,7 @@ record GoSource(Map<String, String> environment) implements BinarySource {
         var buildEnvironment = new TreeMap<>(environment);
         buildEnvironment.put("GOBIN", bin.toString());
         buildEnvironment.put("CGO_ENABLED", "0");
-        // with another target than this machine, `go install` refuses GOBIN, and the result could not be run
+        // When it cross-compiles, `go install` refuses GOBIN, and the result could not be run here.
         buildEnvironment.remove("GOOS");
         buildEnvironment.remove("GOARCH");
         String module = "github.com/nats-io/nats-server/v" + version.major() + "@v" + version;
@@ -61,7 +61,7 @@ record GoSource(Map<String, String> environment) implements BinarySource {
         throw new BinarySourceException(result.reason());
     }
 
-    /** The text of a file; empty if it cannot be read, since it only serves to explain a failure. */
+    /** Reads a file that only serves to explain a failure; empty if it cannot be read. */
     private static String readOrEmpty(String file) {
         try {
             return Files.readString(Path.of(file));
@@ -70,7 +70,7 @@ record GoSource(Map<String, String> environment) implements BinarySource {
         }
     }
 
-    /** The three numbers of a version of Go: {@code go1.26.8} as Go prints it, or {@code go 1.27} in a go.mod. */
+    /** Parses the three numbers of a Go version: {@code go1.26.8} as Go prints it, or {@code go 1.27} in a go.mod. */
     private static Optional<int[]> parseGoVersion(String text) {
         Matcher version = GO_VERSION.matcher(text);
         if (!version.find()) {

@@ -9,58 +9,55 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
- * The binaries on this machine, in the order in which they are considered. A binary that the user named must work.
- * One that is only found on {@code PATH} or in the cache is skipped when it does not work, with a note.
+ * Searches the binaries on this machine: those that {@code STRETCHC_NATS_SERVER} names, then those on {@code PATH}, then
+ * those in the cache. A binary that the user named must work. Any other is skipped with a note if it does not.
  */
 record LocalBinaries(Map<String, String> environment, BinaryCache cache, VersionProbe probe) {
     static final String VARIABLE = "STRETCHC_NATS_SERVER";
-    /** Returns the first binary of the wanted version. */
+
+    /** Returns the first binary of the wanted version. The binaries after it are not run. */
     Optional<ServerBinary> findFirst(WantedVersion wanted, Consumer<String> notes) throws BinaryException {
-        return search(wanted::matches, notes, binary -> {
-            boolean other = !wanted.matches(binary.version());
-            if (other) {
-                notes.accept((binary.origin() == Origin.ENVIRONMENT
-                                ? VARIABLE + " names " + binary.executable() + ", which"
-                                : binary.executable() + " on PATH")
-                        + " has version " + binary.version() + ", not " + wanted);
-            }
-            return !other;
-        });
-    }
-
-    /** Returns all binaries. */
-    List<ServerBinary> findAll(Consumer<String> notes) throws BinaryException {
-        var all = new ArrayList<ServerBinary>();
-        search(version -> true, notes, binary -> !all.add(binary));
-        return all;
-    }
-
-    /**
-     * Asks one binary after the other until one is taken.
-     *
-     * @param cachedVersionFilter which releases of the cache are asked
-     */
-    private Optional<ServerBinary> search(
-            Predicate<ServerVersion> cachedVersionFilter, Consumer<String> notes, Predicate<ServerBinary> isAccepted)
-            throws BinaryException {
         for (Path file : checkedNamedPaths()) {
             ServerBinary binary = probeNamed(file);
-            if (isAccepted.test(binary)) {
+            if (wanted.matches(binary.version())) {
                 return Optional.of(binary);
             }
+            notes.accept(VARIABLE + " names " + binary.executable() + ", which" + describeMismatch(binary, wanted));
         }
-        Stream<Optional<ServerBinary>> others = Stream.concat(
-                new SearchPath(environment)
-                        .findAll("nats-server").stream().map(f -> probeDiscovered(f, Origin.PATH, notes)),
-                cache.versions().stream().filter(cachedVersionFilter).map(v -> findCached(v, notes)));
-        return others.flatMap(Optional::stream).filter(isAccepted).findFirst();
+        for (Path file : filesOnPath()) {
+            Optional<ServerBinary> binary = probeDiscovered(file, Origin.PATH, notes);
+            if (binary.isPresent() && wanted.matches(binary.get().version())) {
+                return binary;
+            }
+            binary.ifPresent(other -> notes.accept(other.executable() + " on PATH" + describeMismatch(other, wanted)));
+        }
+        return cache.versions().stream()
+                .filter(wanted::matches)
+                .flatMap(version -> findCached(version, notes).stream())
+                .findFirst();
     }
 
-    /** Returns the binary of a release in the cache, if it works. */
+    private static String describeMismatch(ServerBinary binary, WantedVersion wanted) {
+        return " has version " + binary.version() + ", not " + wanted;
+    }
+
+    List<ServerBinary> findAll(Consumer<String> notes) throws BinaryException {
+        var binaries = new ArrayList<ServerBinary>();
+        for (Path file : checkedNamedPaths()) {
+            binaries.add(probeNamed(file));
+        }
+        for (Path file : filesOnPath()) {
+            probeDiscovered(file, Origin.PATH, notes).ifPresent(binaries::add);
+        }
+        for (ServerVersion version : cache.versions()) {
+            findCached(version, notes).ifPresent(binaries::add);
+        }
+        return binaries;
+    }
+
+    /** Returns the cached binary of a version, if it is unchanged and reports that version. */
     Optional<ServerBinary> findCached(ServerVersion version, Consumer<String> notes) {
         Path file = cache.pathOf(version);
         if (!Files.exists(file)) {
@@ -78,7 +75,10 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
         return binary;
     }
 
-    /** Returns a binary that was named and therefore must work. */
+    private List<Path> filesOnPath() {
+        return new SearchPath(environment).findAll("nats-server");
+    }
+
     private ServerBinary probeNamed(Path file) throws BinaryException {
         VersionProbe.Result probed = probe.probe(file);
         ServerVersion version = probed.version();
@@ -98,7 +98,7 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
         return Optional.of(new ServerBinary(file.toAbsolutePath().normalize(), version, origin));
     }
 
-    /** Returns the paths in the variable. All must exist, wherever in the list the wanted one is. */
+    /** Returns the paths in the variable. All must be executable, even those after the wanted one. */
     private List<Path> checkedNamedPaths() throws BinaryException {
         List<Path> named = SearchPath.split(environment.getOrDefault(VARIABLE, ""));
         for (Path file : named) {

@@ -6,7 +6,7 @@ public enum Origin {
     ENVIRONMENT("STRETCHC_NATS_SERVER"),
     /** {@code nats-server} on {@code PATH}. */
     PATH("PATH"),
-    /** The cache of this program. */
+    /** The {@link BinaryCache}. */
     CACHE("cache");
 
     private final String label;

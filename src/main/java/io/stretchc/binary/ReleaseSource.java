@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The archive that the NATS project publishes with each release, checked against the {@code SHA256SUMS} file of the
- * same release. An archive that the list does not name is not used.
+ * Fetches the archive that the NATS project publishes with each release, and checks it against that release's {@code
+ * SHA256SUMS}. An archive that is not listed there is not used.
  *
- * @param releases the directory with one directory per tag; ends with a slash
- * @param platform the name that the archives give to this kind of machine, such as {@code linux-amd64}
+ * @param releases the URL below which each tag has a directory; it ends with a slash
+ * @param platform the name of this platform in the archives' names, such as {@code linux-amd64}
  */
 record ReleaseSource(URI releases, String platform, Map<String, String> environment) implements BinarySource {
     private static final URI RELEASES = URI.create("https://github.com/nats-io/nats-server/releases/download/");
@@ -33,7 +33,7 @@ record ReleaseSource(URI releases, String platform, Map<String, String> environm
         this(RELEASES, platformName(System.getProperty("os.name", ""), System.getProperty("os.arch", "")), environment);
     }
 
-    /** Translates the names that Java uses. */
+    /** Converts Java's {@code os.name} and {@code os.arch} to the platform name of the release archives. */
     static String platformName(String javaOs, String javaArch) {
         String os = javaOs.toLowerCase(Locale.ROOT);
         String arch = javaArch.toLowerCase(Locale.ROOT);
@@ -70,7 +70,7 @@ record ReleaseSource(URI releases, String platform, Map<String, String> environm
         return work.resolve(entry);
     }
 
-    /** Finds the digest of a file in the output of {@code sha256sum}: two spaces, or a space and a star, stand before its name. */
+    /** Finds the digest of a file in the output of {@code sha256sum}, in text mode or binary mode. */
     static Optional<String> findDigest(String checksums, String file) {
         return Pattern.compile("(?m)^([0-9a-fA-F]{64}) [ *]" + Pattern.quote(file) + "\r?$")
                 .matcher(checksums)

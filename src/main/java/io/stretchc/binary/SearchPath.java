@@ -28,7 +28,7 @@ final class SearchPath {
                     paths.add(Path.of(part));
                 }
             } catch (InvalidPathException e) {
-                // it contains a character that no file name can have: nothing is there
+                // No file can have such a name.
             }
         }
         return paths;

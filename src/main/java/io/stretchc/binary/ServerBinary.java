@@ -4,10 +4,8 @@ import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
 
 /**
- * A nats-server executable that was asked for its version.
+ * A nats-server executable that has reported its version.
  *
- * @param executable absolute path
- * @param version the answer to {@code --version}
- * @param origin where it was found
+ * @param executable an absolute path
  */
 public record ServerBinary(Path executable, ServerVersion version, Origin origin) {}

@@ -3,9 +3,9 @@ package io.stretchc.binary;
 import java.util.Locale;
 
 /**
- * The sources of binaries in the order in which they are tried, which is by how well the bytes are authenticated: the
- * project's own release and a signed distribution package, then a build from source that Go's checksum database
- * vouches for. The wheel that a third party packs is used only when it is asked for.
+ * The sources of binaries, in the order in which they are tried. That is by how well their bytes are authenticated: the
+ * project's own release, a signed distribution package, and a build from source that Go's checksum database vouches
+ * for. The third-party wheel is used only on request.
  */
 public enum SourceName {
     /** The archive of the official release. */
@@ -25,7 +25,7 @@ public enum SourceName {
         this.progressMessage = progressMessage;
     }
 
-    /** Returns the word for it on the command line. */
+    /** Returns the value of {@code --from} that selects this source. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);
@@ -36,7 +36,6 @@ public enum SourceName {
         return title;
     }
 
-    /** Returns the progress message while this source is tried. */
     public String progressMessage() {
         return progressMessage;
     }

@@ -8,34 +8,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks an executable for its nats-server version. All versions from 2.0 on answer {@code nats-server: v2.10.27} to
- * {@code --version} on standard output. Pre-releases answer {@code v2.15.0-RC.1} or {@code -dev} and are not accepted
- * as the release.
+ * Runs an executable with {@code --version}. Every nats-server from 2.0 on prints {@code nats-server: v2.10.27} to
+ * standard output. Pre-releases print {@code v2.15.0-RC.1} or {@code -dev}, and are not accepted.
  */
 record VersionProbe(ProcessRunner runner, Duration timeout) {
     private static final Pattern VERSION_OUTPUT = Pattern.compile("nats-server: v(\\d+\\.\\d+\\.\\d+)\\s*");
 
     /**
-     * The answer: a version, or a problem.
+     * Either a version or a problem.
      *
-     * @param problem half a sentence; empty when there is a version
+     * @param problem a clause; empty if there is a version
      */
     record Result(@Nullable ServerVersion version, String problem) {}
 
-    /** Asks the executable, unless the file itself cannot be run. */
     Result probe(Path executable) {
         String problem = whyNotExecutable(executable);
         if (!problem.isEmpty()) {
             return new Result(null, problem);
         }
-        Path directory =
-                java.util.Objects.requireNonNull(executable.toAbsolutePath().getParent());
+        Path directory = Objects.requireNonNull(executable.toAbsolutePath().getParent());
         ProcessResult result =
                 runner.run(List.of(executable.toAbsolutePath().toString(), "--version"), directory, timeout);
         Matcher output = VERSION_OUTPUT.matcher(result.out());
@@ -53,7 +51,7 @@ record VersionProbe(ProcessRunner runner, Duration timeout) {
                         : "it does not answer --version: " + result.reason());
     }
 
-    /** Returns the problem with the file itself; empty when it can be run. */
+    /** Returns why a file cannot be run; an empty string if it can. */
     static String whyNotExecutable(Path executable) {
         if (!Files.exists(executable)) {
             return "there is no such file";

@@ -5,17 +5,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The version that the user asks for: {@code 2.12.15} is exactly that release, {@code 2.12} is any release of that
- * minor version. Only an exact release can be fetched, since no source can name the newest release of a minor version
- * without the network.
+ * The version that a user asks for: {@code 2.12.15} is exactly that version, and {@code 2.12} is any of its patches.
+ * Only an exact version can be fetched, because no source can name the newest patch without the network.
  *
- * @param lowest the release, or the first release of the minor version
- * @param line whether any release of the minor version is accepted
+ * @param lowest the exact version, or patch 0 of the minor version
+ * @param line whether any patch of the minor version is accepted
  */
 public record WantedVersion(ServerVersion lowest, boolean line) {
     private static final Pattern MINOR_VERSION = Pattern.compile("v?\\d+\\.\\d+");
 
-    /** Returns the version that only this release matches. */
     public static WantedVersion exactly(ServerVersion version) {
         return new WantedVersion(version, false);
     }
@@ -26,7 +24,6 @@ public record WantedVersion(ServerVersion lowest, boolean line) {
         return ServerVersion.parse(text).map(v -> new WantedVersion(v, anyPatch));
     }
 
-    /** Returns whether this version is accepted. */
     public boolean matches(ServerVersion version) {
         return line ? version.major() == lowest.major() && version.minor() == lowest.minor() : version.equals(lowest);
     }

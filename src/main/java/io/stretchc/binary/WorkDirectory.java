@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** A temporary directory that is deleted when it is closed. */
+/** A temporary directory that is deleted when it is closed, or when the process exits. */
 final class WorkDirectory implements AutoCloseable {
     final Path path;
     private final OnExit onExit;
@@ -16,7 +16,7 @@ final class WorkDirectory implements AutoCloseable {
         path = Files.createTempDirectory("stretchc-fetch-");
         onExit = new OnExit(this::remove);
         if (Files.getFileStore(path).supportsFileAttributeView("posix")) {
-            // apt, run by root, reads and downloads as an unprivileged user, who needs access; nothing here is secret
+            // When root runs apt, it downloads as an unprivileged user, who needs access. Nothing here is secret.
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
     }
@@ -31,7 +31,7 @@ final class WorkDirectory implements AutoCloseable {
         try {
             AtomicFile.delete(path);
         } catch (IOException e) {
-            // it is in the directory for temporary files, and nothing depends on it
+            // A leftover in the system's temporary directory is harmless.
         }
     }
 }

@@ -59,7 +59,7 @@ class AptSourcesTest {
     }
 
     @Test
-    void keepsAKeyThatStandsInTheFileAsItIs() {
+    void inlineSigningKeyIsKeptVerbatim() {
         assertThat(AptSources.parseDeb822("""
                                 Types: deb
                                 URIs: http://mirror.example/debian
@@ -74,7 +74,7 @@ class AptSourcesTest {
     }
 
     @Test
-    void picksDebiansArchiveAmongThoseOfOthers() {
+    void debianArchiveIsPreferredToVendorAndSecuritySources() {
         var vendor = new AptSources(
                 List.of("https://vendor.example/debian/12/prod"), List.of("bookworm"), List.of("main"), "/vendor.gpg");
         var docker = new AptSources(
@@ -97,7 +97,7 @@ class AptSourcesTest {
     }
 
     @Test
-    void readsWhatAptReads(@TempDir Path apt) throws Exception {
+    void readsSourcesListAndEnabledFilesOfSourcesListD(@TempDir Path apt) throws Exception {
         Files.writeString(apt.resolve("sources.list"), "deb http://one.example/debian bookworm main\n");
         Path parts = Files.createDirectory(apt.resolve("sources.list.d"));
         Files.writeString(parts.resolve("b.list"), "deb http://two.example/debian bookworm main\n");

@@ -55,7 +55,7 @@ class BinaryFinderIT {
     /** One of them is compiled by go install, which takes half a minute. */
     @Tag("long")
     @Test
-    void fetchesTheFourGenerations() throws Exception {
+    void fetchesFourMinorVersionsAndFindsThemInTheCache() throws Exception {
         BinaryFinder finder = finder();
         for (String version : List.of("2.9.10", "2.10.27", "2.12.15", "2.15.1")) {
             WantedVersion wanted = WantedVersion.parse(version).orElseThrow();
@@ -72,10 +72,10 @@ class BinaryFinderIT {
         }
     }
 
-    /** What each client gives by itself; go install is used above, for a version that nothing else has. */
+    /** {@code go install} is covered above, by a version that no other source has. */
     @ParameterizedTest
     @CsvSource({"DEBIAN, 2.10.27", "WHEEL, 2.15.1"})
-    void fetchesFromASourceByItself(SourceName source, String version) throws Exception {
+    void namedSourceProvidesAWorkingBinary(SourceName source, String version) throws Exception {
         ServerBinary binary =
                 finder().fetchFrom(source, ServerVersion.parse(version).orElseThrow());
 
@@ -84,7 +84,7 @@ class BinaryFinderIT {
     }
 
     @Test
-    void saysInOneErrorWhyAVersionThatNeverWasCannotBeHad() throws Exception {
+    void nonexistentVersionFailsWithOneReasonPerSource() throws Exception {
         BinaryFinder finder = finder();
         BinaryException failure = org.assertj.core.api.Assertions.catchThrowableOfType(
                 BinaryException.class, () -> finder.fetch(WantedVersion.exactly(new ServerVersion(2, 15, 999))));

@@ -57,15 +57,15 @@ class BinaryFinderTest {
         return ServerVersion.parse(text).orElseThrow();
     }
 
-    private Path cached(String version) {
+    private Path putIntoCache(String version) {
         return Script.server(cache.resolve("nats-server").resolve(version).resolve("nats-server"), version);
     }
 
     @Test
-    void asksTheVariableThenPathThenTheCache() throws Exception {
+    void searchesTheVariableThenPathThenTheCache() throws Exception {
         Path named = Script.server(directory.resolve("mine"), "2.10.27");
         Path onPath = Script.server(bin.resolve("nats-server"), "2.10.27");
-        Path inCache = cached("2.10.27");
+        Path inCache = putIntoCache("2.10.27");
 
         environment.put("STRETCHC_NATS_SERVER", named.toString());
         assertThat(finder().find(wanted("2.10.27")))
@@ -81,7 +81,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void takesSeveralVersionsFromTheVariable() throws Exception {
+    void variableMayNameSeveralBinaries() throws Exception {
         Path old = Script.server(directory.resolve("old"), "2.9.10");
         Path now = Script.server(directory.resolve("now"), "2.15.1");
         environment.put("STRETCHC_NATS_SERVER", old + File.pathSeparator + now + File.pathSeparator);
@@ -95,7 +95,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void saysWhatItPassesOverForItsVersion() throws Exception {
+    void binariesOfOtherVersionsAreReportedAsSkipped() throws Exception {
         environment.put(
                 "STRETCHC_NATS_SERVER",
                 Script.server(directory.resolve("a"), "2.9.10").toString());
@@ -110,7 +110,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void doesNotTakeAPreReleaseForTheRelease() throws Exception {
+    void preReleaseDoesNotMatchTheFinalVersion() throws Exception {
         Script.server(bin.resolve("nats-server"), "2.15.0-RC.1");
 
         assertThat(finder().find(wanted("2.15.0"))).isEmpty();
@@ -118,10 +118,10 @@ class BinaryFinderTest {
     }
 
     @Test
-    void aLineIsAnyReleaseOfItAndTheNewestOfTheCache() throws Exception {
-        cached("2.12.8");
-        cached("2.12.15");
-        cached("2.14.5");
+    void minorVersionMatchesTheNewestCachedPatch() throws Exception {
+        putIntoCache("2.12.8");
+        putIntoCache("2.12.15");
+        putIntoCache("2.14.5");
 
         assertThat(finder().find(wanted("2.12"))).map(ServerBinary::version).contains(version("2.12.15"));
         assertThat(finder().find(wanted("2.12.8"))).map(ServerBinary::version).contains(version("2.12.8"));
@@ -146,21 +146,21 @@ class BinaryFinderTest {
         Path failing = Script.write(directory.resolve("failing"), "echo no such luck >&2; exit 3");
         Path other = Script.write(directory.resolve("other"), "echo something else 2.10.27");
 
-        assertThatThrownBy(() -> named(plain)).hasMessageContaining("it is not executable");
-        assertThatThrownBy(() -> named(directory)).hasMessageContaining("it is a directory");
-        assertThatThrownBy(() -> named(failing)).hasMessageContaining("--version: no such luck");
-        assertThatThrownBy(() -> named(other)).hasMessageContaining("`something else 2.10.27`");
+        assertThatThrownBy(() -> findWithNamedBinary(plain)).hasMessageContaining("it is not executable");
+        assertThatThrownBy(() -> findWithNamedBinary(directory)).hasMessageContaining("it is a directory");
+        assertThatThrownBy(() -> findWithNamedBinary(failing)).hasMessageContaining("--version: no such luck");
+        assertThatThrownBy(() -> findWithNamedBinary(other)).hasMessageContaining("`something else 2.10.27`");
     }
 
-    private void named(Path path) throws BinaryException {
+    private void findWithNamedBinary(Path path) throws BinaryException {
         environment.put("STRETCHC_NATS_SERVER", path.toString());
         finder().find(wanted("2.10.27"));
     }
 
     @Test
-    void aBinaryThatHangsIsPassedOver() throws Exception {
+    void hangingBinaryOnPathIsSkipped() throws Exception {
         Script.write(bin.resolve("nats-server"), "sleep 600");
-        Path good = cached("2.10.27");
+        Path good = putIntoCache("2.10.27");
         Optional<ServerBinary> found = Optional.empty();
         for (int seconds = 2;
                 found.isEmpty() && seconds < 100;
@@ -177,21 +177,21 @@ class BinaryFinderTest {
     }
 
     @Test
-    void listsAllThatIsThere() throws Exception {
+    void findAllListsBinariesInSearchOrder() throws Exception {
         environment.put(
                 "STRETCHC_NATS_SERVER",
                 Script.server(directory.resolve("a"), "2.9.10").toString());
         Script.server(bin.resolve("nats-server"), "2.10.27");
-        cached("2.12.8");
-        cached("2.12.15");
+        putIntoCache("2.12.8");
+        putIntoCache("2.12.15");
 
         assertThat(finder().findAll().stream().map(b -> b.version() + " " + b.origin()))
                 .containsExactly("2.9.10 STRETCHC_NATS_SERVER", "2.10.27 PATH", "2.12.15 cache", "2.12.8 cache");
     }
 
     @Test
-    void fetchesNothingThatIsThere() throws Exception {
-        Path cachedBinary = cached("2.12.15");
+    void cachedVersionIsNotFetched() throws Exception {
+        Path cachedBinary = putIntoCache("2.12.15");
         var source = FixedSource.providing(SourceName.GO, "2.12.15");
 
         assertThat(finder(source).fetch(wanted("2.12.15")).executable()).isEqualTo(cachedBinary);
@@ -199,7 +199,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void fetchesFromTheFirstSourceThatHasIt() throws Exception {
+    void versionIsFetchedFromTheFirstSourceThatHasIt() throws Exception {
         var first = FixedSource.refusing(SourceName.RELEASE, "not reachable (no such host)");
         var second = FixedSource.providing(SourceName.DEBIAN, "2.12.15");
         var third = FixedSource.providing(SourceName.GO, "2.12.15");
@@ -220,7 +220,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void doesNotKeepWhatIsOfAnotherVersion() throws Exception {
+    void downloadOfAnotherVersionIsNotCached() throws Exception {
         BinaryException failure = catchThrowableOfType(
                 BinaryException.class,
                 () -> finder(FixedSource.providing(SourceName.GO, "2.12.14")).fetch(wanted("2.12.15")));
@@ -233,7 +233,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void namesEveryReasonAndHowToProvideOneByHand() {
+    void failedFetchListsEveryReasonAndTheManualRemedies() {
         Script.server(bin.resolve("nats-server"), "2.10.27");
 
         BinaryException failure = catchThrowableOfType(
@@ -257,7 +257,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void asksForAReleaseWhenALineIsNotThere() {
+    void minorVersionCannotBeFetched() {
         var source = FixedSource.providing(SourceName.GO, "2.12.0");
 
         BinaryException failure =
@@ -271,7 +271,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void aBrokenBinaryInTheCacheIsFetchedAnew() throws Exception {
+    void brokenCachedBinaryIsFetchedAgain() throws Exception {
         Script.write(cache.resolve("nats-server/2.12.15/nats-server"), "exit 1");
 
         finder(FixedSource.providing(SourceName.GO, "2.12.15")).fetch(wanted("2.12.15"));
@@ -280,8 +280,8 @@ class BinaryFinderTest {
     }
 
     @Test
-    void oneSourceIsAskedEvenForWhatIsThere() throws Exception {
-        cached("2.12.15");
+    void fetchFromNamedSourceIgnoresTheCache() throws Exception {
+        putIntoCache("2.12.15");
         var go = FixedSource.providing(SourceName.GO, "2.12.15");
         var wheel = FixedSource.providing(SourceName.WHEEL, "2.12.15");
 
@@ -311,7 +311,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void severalThreadsFetchAReleaseOnce() throws Exception {
+    void concurrentThreadsFetchAVersionOnce() throws Exception {
         var source = FixedSource.providing(SourceName.GO, "2.12.15");
         var fetched = new ArrayList<CompletableFuture<Path>>();
         for (int i = 0; i < 4; i++) {
@@ -330,7 +330,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void aCacheThatCannotBeWrittenIsAnErrorWithAWayOut() throws Exception {
+    void unwritableCacheIsAnErrorWithARemedy() throws Exception {
         Files.writeString(cache, "a file, not a directory");
 
         BinaryException failure = catchThrowableOfType(
@@ -342,7 +342,7 @@ class BinaryFinderTest {
     }
 
     @Test
-    void theCacheIsWhereTheEnvironmentSays() throws Exception {
+    void cacheDirectoryComesFromStretchcCacheThenXdgThenHome() throws Exception {
         assertThat(BinaryCache.of(Map.of("STRETCHC_CACHE", "/c", "XDG_CACHE_HOME", "/x", "HOME", "/h"))
                         .pathOf(version("2.12.15")))
                 .isEqualTo(Path.of("/c/nats-server/2.12.15/nats-server"));

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Several processes that want the same release, with a stand-in for Go that takes until the others wait for it. */
+/** Uses a fake {@code go} that does not finish until the other processes are waiting for the lock. */
 class ConcurrentFetchIT {
     @TempDir
     private Path directory;
@@ -29,7 +29,7 @@ class ConcurrentFetchIT {
     }
 
     @Test
-    void severalProcessesFetchAReleaseOnce() throws Exception {
+    void concurrentProcessesFetchAVersionOnce() throws Exception {
         Path log = directory.resolve("log");
         Path go = directory.resolve("go-on");
         Script.write(directory.resolve("bin/go"), """
@@ -79,7 +79,7 @@ class ConcurrentFetchIT {
                 .redirectError(err.toFile());
         var environment = builder.environment();
         environment.clear();
-        // a proxy that is not there: the release is not to be had, whatever the machine reaches
+        // A proxy that does not exist makes the official release unavailable, whatever this machine can reach.
         environment.put("https_proxy", "http://127.0.0.1:1");
         environment.put("PATH", directory.resolve("bin") + ":/bin:/usr/bin");
         environment.put("STRETCHC_CACHE", directory.resolve("cache").toString());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With stand-ins for apt and dpkg; {@link BinaryFinderIT} uses the real ones. */
+/** Uses fake apt and dpkg executables; {@link BinaryFinderIT} uses the real ones. */
 class DebianSourceTest {
     @TempDir
     private Path directory;
@@ -64,7 +64,7 @@ class DebianSourceTest {
     }
 
     @Test
-    void takesThePackageFromTheMachinesOwnMirrorAndKeys() throws Exception {
+    void packageIsFetchedWithTheMirrorAndKeysOfTheMachine() throws Exception {
         assertThat(fetch(source(), "2.10.27")).isExecutable().hasFileName("nats-server");
 
         assertThat(calls()).containsExactly("update in trixie", "download nats-server=2.10.27-1+b2 in trixie");
@@ -79,7 +79,7 @@ class DebianSourceTest {
     }
 
     @Test
-    void asksASuiteOnce() throws Exception {
+    void packageListOfASuiteIsDownloadedOnce() throws Exception {
         DebianSource source = source();
 
         assertThatThrownBy(() -> fetch(source, "2.12.15"))
@@ -93,14 +93,14 @@ class DebianSourceTest {
     }
 
     @Test
-    void aReleasedSuiteIsAskedForItsOwnLineOnly() {
+    void releasedSuiteIsSearchedOnlyForItsMinorVersion() {
         assertThat(DebianSource.candidateSuites(new ServerVersion(2, 9, 10))).containsExactly("bookworm", "sid");
         assertThat(DebianSource.candidateSuites(new ServerVersion(2, 10, 4))).containsExactly("trixie", "sid");
         assertThat(DebianSource.candidateSuites(new ServerVersion(2, 15, 1))).containsExactly("sid");
     }
 
     @Test
-    void readsTheUpstreamVersionOutOfDebians() {
+    void upstreamVersionIsExtractedFromTheDebianVersion() {
         assertThat(List.of("2.9.10-1+b3", "2.15.1+ds-1", "2.15.1+ds1-1", "1:2.10.27-1~bpo12+1", "2.10.27"))
                 .extracting(DebianSource::upstreamVersion)
                 .containsExactly("2.9.10", "2.15.1", "2.15.1", "2.10.27", "2.10.27");
@@ -108,7 +108,7 @@ class DebianSourceTest {
     }
 
     @Test
-    void readsTheTableOfVersions() {
+    void madisonOutputYieldsOnlyVersionsOfNatsServer() {
         assertThat(Apt.parseMadison("""
                         nats-server | 2.10.27-1+b2 | http://mirror.example/debian trixie/main amd64 Packages
                         nats-server-x | 9.9.9-1 | http://mirror.example/debian trixie/main amd64 Packages
@@ -117,7 +117,7 @@ class DebianSourceTest {
     }
 
     @Test
-    void saysWhatTheMachineLacks() throws Exception {
+    void missingAptOrDebianSourceIsTheReason() throws Exception {
         var bare = new DebianSource(Map.of("PATH", directory.toString()), apt);
         assertThatThrownBy(() -> fetch(bare, "2.10.27")).hasMessage("there is no `apt-get` on PATH");
 
@@ -127,7 +127,7 @@ class DebianSourceTest {
     }
 
     @Test
-    void anUpdateThatFailsIsTheReason() {
+    void errorOfAptUpdateIsTheReason() {
         Script.write(bin.resolve("apt-get"), "echo 'E: The mirror is not reachable' >&2; exit 100");
 
         assertThatThrownBy(() -> fetch(source(), "2.15.1"))
@@ -135,7 +135,7 @@ class DebianSourceTest {
     }
 
     @Test
-    void anUpdateThatBringsNoListIsNotTakenForASuiteWithoutThePackage() {
+    void updateWithoutPackageListIsAnError() {
         Script.write(bin.resolve("apt-get"), "exit 0");
 
         assertThatThrownBy(() -> fetch(source(), "2.15.1")).hasMessage("apt-get update left no package list");

@@ -4,7 +4,7 @@ import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A source that always gives a server of one version, or always the same reason for giving none. */
+/** A source that always provides a binary of one version, or always fails for the same reason. */
 record FixedSource(SourceName name, String version, String reason, AtomicInteger fetchCount) implements BinarySource {
     static final String WRONG_CHECKSUM = "its SHA-256 is another one";
 

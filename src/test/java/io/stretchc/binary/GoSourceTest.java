@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With a stand-in for Go; {@link BinaryFinderIT} uses the real one. */
+/** Uses a fake {@code go}; {@link BinaryFinderIT} uses the real one. */
 class GoSourceTest {
     private static final ServerVersion VERSION = new ServerVersion(2, 12, 15);
 
@@ -23,7 +23,7 @@ class GoSourceTest {
     }
 
     @Test
-    void buildsTheReleaseIntoAPrivateDirectoryForThisMachine() throws Exception {
+    void buildsForThisPlatformIntoTheWorkDirectory() throws Exception {
         Script.write(directory.resolve("go"), """
                 mkdir -p "$GOBIN"
                 echo "$@" "${GOOS-unset}" "${GOARCH-unset}" "$CGO_ENABLED" > "$GOBIN/nats-server\"""");
@@ -36,7 +36,7 @@ class GoSourceTest {
     }
 
     @Test
-    void givesGosOwnReason() {
+    void errorOfGoIsTheReason() {
         Script.write(directory.resolve("go"), "echo 'go: unknown revision v2.12.15' >&2; exit 1");
 
         assertThatThrownBy(() -> source().fetch(VERSION, directory))
@@ -45,7 +45,7 @@ class GoSourceTest {
     }
 
     @Test
-    void explainsAGoThatIsTooOld() throws Exception {
+    void outdatedGoIsReportedWithTheRequiredVersion() throws Exception {
         Files.writeString(directory.resolve("go.mod"), "module example/v2\n\ngo 1.27\n");
         Script.write(
                 directory.resolve("go"),
@@ -57,7 +57,7 @@ class GoSourceTest {
     }
 
     @Test
-    void saysWhenThereIsNoGo() {
+    void missingGoIsTheReason() {
         assertThatThrownBy(() -> new GoSource(Map.of("PATH", directory.toString())).fetch(VERSION, directory))
                 .hasMessage("there is no `go` on PATH");
     }

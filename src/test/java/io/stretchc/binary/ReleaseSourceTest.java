@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against a release directory served on loopback. */
+/** Uses a release directory that is served on the loopback interface. */
 class ReleaseSourceTest {
     private static final String STEM = "nats-server-v2.12.15-linux-amd64";
     private final Map<String, byte[]> files = new TreeMap<>();
@@ -86,7 +86,7 @@ class ReleaseSourceTest {
         files.put("/v2.12.15/SHA256SUMS", text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }
 
-    /** Makes an archive with one file; a link to another file has no text. */
+    /** Creates an archive with one file; if the text is empty, the file is a symbolic link. */
     private Path archive(String entry, String text) throws IOException {
         Path from = Files.createTempDirectory(work, "from");
         Path file = from.resolve(entry);
@@ -108,7 +108,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void takesTheArchiveOfThisPlatformThatTheListVouchesFor() throws Exception {
+    void listedArchiveOfThisPlatformIsExtracted() throws Exception {
         Path archive = archive();
         publish(STEM + ".tar.gz", archive);
         publishChecksums("0".repeat(64) + "  nats-server-v2.12.15-linux-arm64.tar.gz\n"
@@ -118,7 +118,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void followsRedirections() throws Exception {
+    void downloadFollowsRedirects() throws Exception {
         Path archive = archive();
         publish(STEM + ".tar.gz", archive);
         publishChecksums(FileHash.of(archive) + " *" + STEM + ".tar.gz\n");
@@ -127,7 +127,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void aLinkInTheArchiveIsNotTaken() throws Exception {
+    void symbolicLinkInTheArchiveIsRejected() throws Exception {
         Path link = archive(STEM + "/nats-server", "");
         publish(STEM + ".tar.gz", link);
         publishChecksums(FileHash.of(link) + "  " + STEM + ".tar.gz\n");
@@ -136,7 +136,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void refusesAnArchiveOfAnotherChecksum() throws Exception {
+    void archiveWithWrongChecksumIsRejected() throws Exception {
         publish(STEM + ".tar.gz", archive());
         publishChecksums("0".repeat(64) + "  " + STEM + ".tar.gz\n");
 
@@ -147,7 +147,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void refusesAnArchiveThatTheListDoesNotName() throws Exception {
+    void archiveMissingFromSha256sumsIsRejected() throws Exception {
         publish(STEM + ".tar.gz", archive());
         publishChecksums(
                 FileHash.of(archive()) + "  other.tar.gz\n" + FileHash.of(archive()) + " " + STEM + ".tar.gz\n");
@@ -156,7 +156,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void saysWhatIsNotThere() throws Exception {
+    void missingChecksumFileOrExecutableIsTheReason() throws Exception {
         assertThatThrownBy(() -> fetch(""))
                 .hasMessage("the server answered 404 for " + base.resolve("v2.12.15/SHA256SUMS"));
 
@@ -167,7 +167,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsNotReachable() throws Exception {
+    void refusedConnectionIsReportedAsUnreachable() throws Exception {
         int port;
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = socket.getLocalPort();
@@ -179,13 +179,13 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void aBodyThatStallsHasATimeLimit() {
+    void stalledDownloadTimesOut() {
         assertThatThrownBy(() -> download(base.resolve("stalls"), Duration.ofSeconds(1), 1000))
                 .hasMessage("the download did not end within 1 s");
     }
 
     @Test
-    void aBodyThatIsTooLargeIsCutOff() {
+    void downloadAboveTheSizeLimitFails() {
         files.put("/large", new byte[1001]);
         assertThatThrownBy(() -> download(base.resolve("large"), LONG_TIMEOUT, 1000))
                 .hasMessageContaining("the file is larger than 1000 bytes");
@@ -201,7 +201,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void goesThroughTheProxyOfTheEnvironment() throws Exception {
+    void downloadUsesTheProxyOfTheEnvironment() throws Exception {
         files.put("/through", "by proxy".getBytes(java.nio.charset.StandardCharsets.UTF_8));
         var proxied = new Download(Map.of("https_proxy", base.toString()));
 
@@ -211,7 +211,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void authenticatesToTheProxy() throws Exception {
+    void downloadAuthenticatesToTheProxy() throws Exception {
         server.createContext("/guarded", exchange -> {
             String given = exchange.getRequestHeaders().getFirst("Proxy-Authorization");
             exchange.getResponseHeaders().add("Proxy-Authenticate", "Basic realm=\"proxy\"");
@@ -226,7 +226,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void readsTheFormsThatSha256sumWrites() {
+    void digestIsFoundInTextAndBinaryModeLines() {
         String sums = "a".repeat(64) + "  one.tar.gz\n" + "B".repeat(64) + " *two words.zip\r\nnonsense\n";
 
         assertThat(ReleaseSource.findDigest(sums, "one.tar.gz")).contains("a".repeat(64));
@@ -235,7 +235,7 @@ class ReleaseSourceTest {
     }
 
     @Test
-    void namesPlatformsAsTheReleasesDo() {
+    void javaPlatformIsMappedToTheArchiveName() {
         assertThat(ReleaseSource.platformName("Linux", "amd64")).isEqualTo("linux-amd64");
         assertThat(ReleaseSource.platformName("Mac OS X", "aarch64")).isEqualTo("darwin-arm64");
         assertThat(ReleaseSource.platformName("FreeBSD", "i386")).isEqualTo("freebsd-386");

@@ -6,11 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Small executables that stand for the programs which the finder runs. */
+/** Writes shell scripts that fake external programs. */
 public final class Script {
     private Script() {}
 
-    /** An executable shell script. */
     public static Path write(Path file, String body) {
         try {
             Files.createDirectories(file.getParent());
@@ -22,7 +21,7 @@ public final class Script {
         }
     }
 
-    /** What answers to {@code --version} as a nats-server of this version does. */
+    /** Writes a script that responds to {@code --version} as a nats-server of the given version does. */
     static Path server(Path file, String version) {
         return write(file, "echo 'nats-server: v" + version + "'");
     }

@@ -24,59 +24,74 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** Backs up the streams that a snapshot shows, several at a time. */
+/**
+ * One run of {@code backup}: backs up the streams of a snapshot, several at a time.
+ *
+ * @param parallel the number of streams that are transferred at the same time
+ * @param windowBytes how many unacknowledged bytes a server may send for one stream
+ */
 public record BackupRun(Console console, String outputDirectory, int parallel, int chunkBytes, int windowBytes) {
     private static final Duration CHUNK_TIMEOUT = Duration.ofSeconds(20);
 
-    /** Selects the streams to back up; empty lists select all. */
+    /** Backs up the streams with the given accounts and names. An empty list selects all. */
     public BackupView take(
             ClusterSnapshot snapshot, LiveAccounts accounts, List<String> onlyAccounts, List<String> onlyStreams)
             throws QueryFault, BackupException {
-        List<StreamState> selected = snapshot.streams().stream()
-                .filter(s -> onlyAccounts.isEmpty() || onlyAccounts.contains(s.account()))
-                .filter(s -> onlyStreams.isEmpty() || onlyStreams.contains(s.name()))
-                .toList();
-        for (String name : onlyStreams) {
-            if (selected.stream().noneMatch(s -> s.name().equals(name))) {
-                throw new BackupException("The cluster has no stream " + Messages.of(name)
-                        + (onlyAccounts.isEmpty() ? "" : " in " + Messages.all(onlyAccounts)) + ".");
-            }
-        }
-        for (String name : onlyAccounts) {
-            if (selected.stream().noneMatch(s -> s.account().equals(name))) {
-                throw new BackupException("The cluster has no streams in an account " + Messages.of(name) + ".");
-            }
-        }
+        List<StreamState> selected = select(snapshot, onlyAccounts, onlyStreams);
         for (Gap gap : snapshot.gaps()) {
             console.say("  not seen: " + Messages.plain(gap.subject()) + ": " + Messages.sentence(gap.reason()));
         }
         var lines = new ArrayList<Line>();
         var possible = new ArrayList<StreamState>();
-        for (StreamState s : selected) {
-            String reason = whyNotPossible(s, accounts, snapshot);
-            if (reason.isEmpty()) {
-                possible.add(s);
+        for (StreamState stream : selected) {
+            Optional<String> obstacle = whyNotPossible(stream, accounts, snapshot);
+            if (obstacle.isPresent()) {
+                lines.add(new Line(stream.account(), stream.name(), new Outcome.Failed(obstacle.get())));
             } else {
-                lines.add(new Line(s.account(), s.name(), new Outcome.Failed(reason)));
+                possible.add(stream);
             }
         }
         lines.addAll(backUpInParallel(possible, accounts, snapshot));
         return new BackupView(lines);
     }
 
-    private static String whyNotPossible(StreamState stream, LiveAccounts accounts, ClusterSnapshot snapshot) {
-        if (!accounts.reaches(stream.account())) {
-            return accounts.missing(stream.account());
+    /** Selects the streams, and fails if a given name matches none. */
+    private static List<StreamState> select(
+            ClusterSnapshot snapshot, List<String> onlyAccounts, List<String> onlyStreams) throws BackupException {
+        List<StreamState> selected = snapshot.streams().stream()
+                .filter(stream -> onlyAccounts.isEmpty() || onlyAccounts.contains(stream.account()))
+                .filter(stream -> onlyStreams.isEmpty() || onlyStreams.contains(stream.name()))
+                .toList();
+        for (String name : onlyStreams) {
+            if (selected.stream().noneMatch(stream -> stream.name().equals(name))) {
+                throw new BackupException("The cluster has no stream " + Messages.of(name)
+                        + (onlyAccounts.isEmpty() ? "" : " in " + Messages.all(onlyAccounts)) + ".");
+            }
         }
-        if (stream.now().leader() == null) {
-            return "it has no leader";
+        for (String name : onlyAccounts) {
+            if (selected.stream().noneMatch(stream -> stream.account().equals(name))) {
+                throw new BackupException("The cluster has no streams in an account " + Messages.of(name) + ".");
+            }
         }
-        return stream.config().storage().equals("memory")
-                        && !ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(leaderVersion(stream, snapshot))
-                ? "it is kept in memory, and nats-server before 2.15 cannot back up such streams"
-                : "";
+        return selected;
     }
 
+    private static Optional<String> whyNotPossible(
+            StreamState stream, LiveAccounts accounts, ClusterSnapshot snapshot) {
+        if (!accounts.reaches(stream.account())) {
+            return Optional.of(accounts.missing(stream.account()));
+        }
+        if (stream.now().leader() == null) {
+            return Optional.of("it has no leader");
+        }
+        if (stream.config().isMemoryStorage()
+                && !ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(leaderVersion(stream, snapshot))) {
+            return Optional.of("it is kept in memory, and nats-server before 2.15 cannot back up such streams");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the version of the stream's leader, which writes the archive; the oldest supported one if it is unknown. */
     private static ServerVersion leaderVersion(StreamState stream, ClusterSnapshot snapshot) {
         return Optional.ofNullable(stream.now().leader())
                 .flatMap(snapshot::server)
@@ -86,20 +101,21 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
 
     private List<Line> backUpInParallel(List<StreamState> streams, LiveAccounts accounts, ClusterSnapshot snapshot)
             throws QueryFault, BackupException {
-        long bytes = streams.stream().mapToLong(StreamState::bytes).sum();
-        String activity = "backing up " + Messages.count(streams.size(), "stream");
+        long totalBytes = streams.stream().mapToLong(StreamState::bytes).sum();
         try (var directory = BackupDirectory.open(outputDirectory)) {
-            var progress = new TransferProgress(console, activity, bytes);
-            var backups = new StreamBackups(
-                    directory,
-                    accounts,
-                    console.clock()::now,
-                    new StreamBackups.Settings(chunkBytes, windowBytes, CHUNK_TIMEOUT));
+            var progress =
+                    new TransferProgress(console, "backing up " + Messages.count(streams.size(), "stream"), totalBytes);
+            var settings = new StreamBackups.Settings(chunkBytes, windowBytes, CHUNK_TIMEOUT);
+            var backups = new StreamBackups(directory, accounts, console.clock()::now, settings);
             var tasks = new ArrayList<Callable<Line>>();
-            for (StreamState s : streams) {
+            for (StreamState stream : streams) {
                 var target = new Target(
-                        s.account(), s.name(), snapshot.cluster(), leaderVersion(s, snapshot), s.consumers());
-                tasks.add(() -> new Line(s.account(), s.name(), backups.take(target, progress::addBytes)));
+                        stream.account(),
+                        stream.name(),
+                        snapshot.cluster(),
+                        leaderVersion(stream, snapshot),
+                        stream.consumers());
+                tasks.add(() -> new Line(stream.account(), stream.name(), backups.take(target, progress::addBytes)));
             }
             return Threads.together("backup", parallel, tasks, Exception.class, InterruptedException::new);
         } catch (QueryFault | BackupException | RuntimeException e) {

@@ -5,6 +5,7 @@ import io.stretchc.backups.store.BackupException;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.AtomicFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -13,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A stream in the store of a server that does not run: a directory below that of its account. */
+/** A stream in the store of a stopped server, at {@code jetstream/ACCOUNT/streams/NAME}. */
 record CopiedStream(Path directory, String account, String name) {
     private static final Path CONFIG_FILE = Path.of("meta.inf");
     private static final int MAX_SEARCH_DEPTH = 8;
@@ -22,18 +23,18 @@ record CopiedStream(Path directory, String account, String name) {
     /**
      * Finds a stream below a directory.
      *
-     * @param account its account; null if only one account has a stream of this name
+     * @param account null if only one account has a stream of this name
      */
     static CopiedStream find(Path storeCopy, @Nullable String account, String name) throws BackupException {
         List<CopiedStream> all;
         try (Stream<Path> files = Files.find(
                 storeCopy.toAbsolutePath().normalize(),
                 MAX_SEARCH_DEPTH,
-                (p, a) -> p.endsWith(CONFIG_FILE) && fromConfigFile(p) != null)) {
+                (path, attributes) -> path.endsWith(CONFIG_FILE))) {
             all = files.flatMap(p -> Stream.ofNullable(fromConfigFile(p)))
                     .sorted(Comparator.comparing(CopiedStream::account).thenComparing(CopiedStream::name))
                     .toList();
-        } catch (IOException | java.io.UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw new BackupException("The copy in " + Messages.of(storeCopy) + " cannot be read.");
         }
         List<CopiedStream> matches = all.stream()
@@ -64,14 +65,15 @@ record CopiedStream(Path directory, String account, String name) {
         return streams.stream().map(name).distinct().limit(MAX_NAMES_IN_MESSAGE).toList();
     }
 
+    /** Parses a path that ends in {@code ACCOUNT/streams/NAME/meta.inf}; null for any other, such as that of a consumer. */
     private static @Nullable CopiedStream fromConfigFile(Path configFile) {
         int depth = configFile.getNameCount();
-        return depth > 3 && configFile.getName(depth - 3).endsWith("streams")
-                ? new CopiedStream(
-                        configFile.resolveSibling("").normalize(),
-                        configFile.getName(depth - 4).toString(),
-                        configFile.getName(depth - 2).toString())
-                : null;
+        if (depth < 4 || !configFile.getName(depth - 3).endsWith("streams")) {
+            return null;
+        }
+        String account = configFile.getName(depth - 4).toString();
+        String name = configFile.getName(depth - 2).toString();
+        return new CopiedStream(configFile.resolveSibling("").normalize(), account, name);
     }
 
     StoredConfig readConfig() throws BackupException {
@@ -85,11 +87,11 @@ record CopiedStream(Path directory, String account, String name) {
         }
     }
 
-    /** Copies its messages in place of those of the same stream in another store. */
+    /** Replaces the message blocks of the stream of the same name in another store by copies of this stream's. */
     void copyMessagesInto(Path store) throws IOException {
         Path targetDirectory;
-        try (Stream<Path> files =
-                Files.find(store, MAX_SEARCH_DEPTH, (p, a) -> p.endsWith(Path.of("streams", name, "msgs")))) {
+        try (Stream<Path> files = Files.find(
+                store, MAX_SEARCH_DEPTH, (path, attributes) -> path.endsWith(Path.of("streams", name, "msgs")))) {
             targetDirectory =
                     files.findFirst().orElseThrow(() -> new IOException("the server did not create the stream"));
         }

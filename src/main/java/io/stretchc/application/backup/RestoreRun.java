@@ -15,6 +15,7 @@ import io.stretchc.backups.store.ConsumerRestore;
 import io.stretchc.backups.store.StoredBackup;
 import io.stretchc.backups.store.TransferException;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Messages;
@@ -25,6 +26,7 @@ import io.stretchc.nats.Logins;
 import io.stretchc.release.ServerFact;
 import io.stretchc.render.BackupView;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,14 +39,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of {@code restore-stream}: it checks all backups, then looks at the cluster, then restores one stream after the other.
+ * One run of {@code restore-stream}: verifies all backups, checks the cluster, and then restores the streams one by
+ * one.
  *
- * @param directory the directory of one backup, or of several below it
- * @param account restores only backups of this account; for a backup that names no account, the target account
- * @param streams restores only streams with these names; empty for all
- * @param tags tags of the placement, instead of those in the backup
+ * @param directory the directory of one backup, or a directory with several below it
+ * @param account restores only the backups of this account; for a backup without a manifest, the target account
+ * @param streams restores only the streams with these names; empty for all
+ * @param tags the placement tags to use; empty for those in the backup
  * @param replicas 1 to 5, or 0 for the number in the backup
- * @param checkOnly whether to read the backups only
+ * @param checkOnly whether to verify the backups without restoring them
  */
 public record RestoreRun(
         Console console,
@@ -59,12 +62,19 @@ public record RestoreRun(
     private static final Duration REPLICATION_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration CONSUMER_TIMEOUT = Duration.ofSeconds(30);
     private static final long SLOWEST_BYTES_PER_SECOND = 5_000_000;
+    private static final Duration CONSUMER_RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final String INVALID_STREAM_NAME = ".*[.*>\\s/\\\\\\p{Cntrl}].*";
 
-    /** A complete backup and the account that it goes to. */
+    /** A verified backup, and the account into which it is restored. */
     private record PendingRestore(String account, StoredBackup.Whole backup) {
         String stream() {
             return backup.file().stream();
+        }
+        /** Counts the consumers in the archive, and those that are recreated from the manifest. */
+        int consumerCount() {
+            return backup.contents().consumers().size()
+                    + new ConsumerRestore(backup).consumers().size();
         }
     }
 
@@ -102,7 +112,6 @@ public record RestoreRun(
         }
     }
 
-    /** Reads one backup to its end. */
     private PendingRestore verifyBackup(BackupSearch.Found candidate, @Nullable Logins credentials)
             throws BackupException {
         if (!candidate.fault().isEmpty()) {
@@ -118,7 +127,7 @@ public record RestoreRun(
         return new PendingRestore(checkOnly ? candidate.account() : targetAccount(candidate, credentials), verified);
     }
 
-    /** Prints the complete backups when nothing is to be restored. */
+    /** Lists the verified backups, if that is all that was asked for. */
     private void printCheckResults(List<PendingRestore> restores) {
         if (checkOnly) {
             restores.forEach(pending -> console.println(describeVerified(pending)));
@@ -127,22 +136,28 @@ public record RestoreRun(
 
     private List<BackupSearch.Found> selectBackups() throws BackupException {
         List<BackupSearch.Found> all = BackupSearch.below(directory);
-        List<BackupSearch.Found> chosen = all.stream()
-                .filter(candidate ->
-                        streams.isEmpty() || !candidate.fault().isEmpty() || streams.contains(candidate.stream()))
-                .filter(candidate -> account == null
-                        || candidate.account().isEmpty()
-                        || candidate.account().equals(account)
-                        || !candidate.hasManifest())
-                .toList();
-        if (chosen.isEmpty()) {
+        List<BackupSearch.Found> selected =
+                all.stream().filter(this::isSelected).toList();
+        if (selected.isEmpty()) {
             throw new BackupException("There is no matching backup below " + Messages.of(directory)
                     + (all.isEmpty() ? "" : ", but there are other backups") + ".");
         }
-        return chosen;
+        return selected;
     }
 
-    /** The account in the manifest, the one that was named, that of the directory around it, or the only one there is. */
+    /** An unreadable backup is selected so that it is reported. Without a manifest, any account may be the right one. */
+    private boolean isSelected(BackupSearch.Found candidate) {
+        boolean streamMatches =
+                streams.isEmpty() || !candidate.fault().isEmpty() || streams.contains(candidate.stream());
+        boolean accountKnown = candidate.hasManifest() && !candidate.account().isEmpty();
+        return streamMatches
+                && (account == null || !accountKnown || candidate.account().equals(account));
+    }
+
+    /**
+     * Returns the account of {@code --account}, or else that of the manifest, or else that of the parent directory if
+     * there are credentials for it, or else the only account with credentials.
+     */
     private String targetAccount(BackupSearch.Found candidate, @Nullable Logins credentials) throws BackupException {
         if (account != null) {
             return account;
@@ -177,7 +192,7 @@ public record RestoreRun(
         }
     }
 
-    /** Collects the reasons against restoring, before anything is changed. */
+    /** Reports all reasons against the restore, before anything is changed. */
     private void checkRestorable(List<PendingRestore> restores, Accounts accounts, @Nullable ServerVersion version)
             throws QueryFault {
         var refusals = new ArrayList<String>();
@@ -205,27 +220,33 @@ public record RestoreRun(
     }
 
     /**
-     * Where a stream remembers which incarnation of its source a message came from, a restored source is a new incarnation,
-     * so all of its messages are taken once more, whatever tool restores it.
+     * On some versions, a stream remembers which incarnation of its source a message came from. A restored source is a new
+     * incarnation, so all its messages are sourced again, whichever tool restores it.
      */
     private void warnOfRepeatedSourcing(
             List<PendingRestore> restores, Accounts accounts, @Nullable ServerVersion version) throws QueryFault {
         if (version == null || !ServerFact.RESTORED_SOURCES_TAKEN_AGAIN.isTrueFor(version)) {
             return;
         }
-        for (String account :
+        for (String accountName :
                 restores.stream().map(PendingRestore::account).distinct().toList()) {
-            var sourcingStreams = new ArrayList<>(new StreamInspector(accounts.query(account)).listStreamSources());
             List<PendingRestore> inAccount = restores.stream()
-                    .filter(pending -> pending.account().equals(account))
+                    .filter(pending -> pending.account().equals(accountName))
                     .toList();
-            inAccount.forEach(pending -> sourcingStreams.add(new StreamInspector.StreamSources(
-                    pending.stream(), pending.backup().file().sources())));
-            inAccount.forEach(pending -> sourcingStreams.stream()
-                    .filter(t -> t.sources().contains(pending.stream()))
-                    .forEach(t -> console.say(Messages.text("""
+            var allStreams = new ArrayList<>(new StreamInspector(accounts.query(accountName)).listStreamSources());
+            for (PendingRestore pending : inAccount) {
+                allStreams.add(new StreamInspector.StreamSources(
+                        pending.stream(), pending.backup().file().sources()));
+            }
+            for (PendingRestore pending : inAccount) {
+                for (StreamInspector.StreamSources sourcing : allStreams) {
+                    if (sourcing.sources().contains(pending.stream())) {
+                        console.say(Messages.text("""
                             note: the stream `%s` has `%s` as its source, and on nats-server %s it takes every restored
-                            message of it once more.""", t.stream(), pending.stream(), version))));
+                            message of it once more.""", sourcing.stream(), pending.stream(), version));
+                    }
+                }
+            }
         }
     }
 
@@ -239,14 +260,16 @@ public record RestoreRun(
     private void restore(PendingRestore pending, Accounts accounts, ReplicaStores stores) throws QueryFault {
         String streamTitle = "the stream " + Messages.of(pending.stream()) + " of " + Messages.of(pending.account());
         try {
-            long size = java.nio.file.Files.size(pending.backup().archive());
+            long size = Files.size(pending.backup().archive());
             var progress = new TransferProgress(console, "restoring " + Messages.plain(pending.stream()), size);
             pending.backup().restore(accounts.transfer(pending.account()), tags, replicas, progress::addBytes);
         } catch (TransferException e) {
-            String reason = String.valueOf(e.getMessage());
-            boolean exists = reason.contains("/10130 ");
-            console.say((exists ? "refused: " : "stretchc: ") + streamTitle + " was not restored: " + reason + "."
-                    + (reason.contains("/10005 ") ? " Name other servers with `--tag`, or fewer `--replicas`." : ""));
+            boolean exists = e.hasError(ErrorCode.RESTORE_NAME_IN_USE);
+            String remedy = e.hasError(ErrorCode.NO_SUITABLE_PEERS)
+                    ? " Name other servers with `--tag`, or fewer `--replicas`."
+                    : "";
+            console.say((exists ? "refused: " : "stretchc: ") + streamTitle + " was not restored: " + e.getMessage()
+                    + "." + remedy);
             throw new CommandExitException(exists ? ExitCode.REFUSED : ExitCode.STOPPED, null);
         } catch (IOException e) {
             throw new CommandExitException(
@@ -265,8 +288,7 @@ public record RestoreRun(
                 .remarks()
                 .forEach(remark -> console.say(
                         Messages.plain(pending.account()) + "/" + Messages.plain(pending.stream()) + ": " + remark));
-        int consumers = pending.backup().contents().consumers().size()
-                + missingConsumers.consumers().size();
+        int consumers = pending.consumerCount();
         console.println(Messages.plain(pending.account()) + " " + Messages.plain(pending.stream()) + ": "
                 + Messages.count(info.state().messages(), "message")
                 + ", last sequence " + info.state().lastSequence() + ", " + Messages.count(consumers, "consumer") + ", "
@@ -283,7 +305,7 @@ public record RestoreRun(
         long deadline = console.clock().nanos() + CONSUMER_TIMEOUT.toNanos();
         Optional<String> failure = missingConsumers.create(account);
         while (failure.isPresent() && console.clock().nanos() < deadline) {
-            console.pause(Duration.ofSeconds(1));
+            console.pause(CONSUMER_RETRY_INTERVAL);
             failure = missingConsumers.create(account);
         }
         if (failure.isPresent()) {
@@ -303,7 +325,9 @@ public record RestoreRun(
         }
     }
 
-    /** Waits for the leader, the replicas, the messages that the backup counted, and the consumers. */
+    /**
+     * Waits until a restored stream has a leader, all its replicas, its messages and its consumers; empty on a timeout.
+     */
     private Optional<StreamInspector.Info> awaitReplicated(
             PendingRestore pending, StreamInspector streamInfos, ReplicaStores stores) throws QueryFault {
         BackupManifest.State savedState = pending.backup().file().counts();
@@ -322,12 +346,15 @@ public record RestoreRun(
                     && hasAllMessagesOnEachReplica(pending, info.get().replicas(), stores)) {
                 return info;
             }
-            console.pause(Duration.ofMillis(200));
+            console.pause(POLL_INTERVAL);
         }
         return Optional.empty();
     }
 
-    /** A replica that does not report counts as incomplete. If none may be asked, the operator is told so. */
+    /**
+     * A replica that does not report counts as incomplete. If these credentials may not ask any server, the check is
+     * skipped with a note.
+     */
     private boolean hasAllMessagesOnEachReplica(PendingRestore pending, int replicas, ReplicaStores stores)
             throws QueryFault {
         BackupManifest.State savedState = pending.backup().file().counts();
@@ -354,12 +381,7 @@ public record RestoreRun(
                 + ": complete, "
                 + Messages.count(savedState.messages(), "message") + ", last sequence " + savedState.lastSequence()
                 + ", "
-                + Messages.count(
-                        pending.backup().contents().consumers().size()
-                                + new ConsumerRestore(pending.backup())
-                                        .consumers()
-                                        .size(),
-                        "consumer")
+                + Messages.count(pending.consumerCount(), "consumer")
                 + ", "
                 + BackupView.size(savedState.bytes())
                 + pending.backup().manifest().map(BackupView::consumerCaveat).orElse("");

@@ -1,5 +1,7 @@
 package io.stretchc.application.backup;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
@@ -14,7 +16,7 @@ import io.stretchc.binary.ServerBinary;
 import io.stretchc.binary.WantedVersion;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
-import io.stretchc.cluster.observe.JetStreamError;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.language.diag.Messages;
@@ -33,15 +35,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of {@code salvage}: it makes a backup of a stream from the store of a lost server. A nats-server of its own creates
- * the same stream, gets copies of the message files, and reads them. The given store is not changed.
+ * One run of {@code salvage}: creates a backup of a stream from the store of a lost server. A temporary nats-server
+ * creates the same stream, gets copies of the message blocks, and writes the archive. The given store is not changed.
  *
- * @param storeCopy the copied store
- * @param account the stream's account; null if it is the only one with such a stream
- * @param newName another name for the stream; null for its own
- * @param afterSequence the last sequence that is not wanted; 0 for all messages
- * @param version the release of the cluster
- * @param outputDirectory the directory of the backup
+ * @param storeCopy the directory of the store
+ * @param account the stream's account; null if only one account has such a stream
+ * @param newName another name for the stream in the backup; null to keep its name
+ * @param afterSequence only later messages are saved; 0 for all
+ * @param version the nats-server version that wrote the store
  */
 public record SalvageRun(
         Console console,
@@ -85,7 +86,7 @@ public record SalvageRun(
         }
     }
 
-    /** Lets the server create the stream, and gives it the messages while it does not run. */
+    /** Creates the stream on the server, stops the server, and replaces the stream's message blocks. */
     private static void importMessages(CopiedStream copied, StandaloneServer server)
             throws QueryFault, BackupException, IOException {
         try (var account = accounts(copied, server.start())) {
@@ -118,7 +119,7 @@ public record SalvageRun(
                 copyToNewStream(copied, name, messages, query, streamInfos);
             }
             Outcome outcome = new StreamBackups(backups, account, console.clock()::now, TRANSFER_SETTINGS)
-                    .take(new StreamBackups.Target(copied.account(), name, "", version, List.of()), more -> {});
+                    .take(new StreamBackups.Target(copied.account(), name, "", version, List.of()), bytes -> {});
             if (outcome instanceof Outcome.Failed failed) {
                 return console.end(ExitCode.STOPPED, Messages.of(name) + " was not saved: " + failed.why() + ".");
             }
@@ -139,13 +140,21 @@ public record SalvageRun(
         }
     }
 
-    /** Lets a stream of another name take all messages, and no more than these. */
+    /** Copies the messages to a new stream that sources them, and then removes the source from its configuration. */
     private void copyToNewStream(
             CopiedStream copied, String name, long messages, ClusterQuery query, StreamInspector streamInfos)
             throws QueryFault, BackupException {
-        String config = "{\"name\":\"" + name + "\",\"storage\":\"file\",\"num_replicas\":1,\"duplicate_window\":"
-                + Duration.ofMillis(100).toNanos() + ",\"subjects\":[\"" + name + ".>\"]";
-        request(query, "STREAM.CREATE." + name, config + ",\"sources\":[{\"name\":\"" + copied.name() + "\"}]}");
+        // A stream drops messages whose id it has seen within its duplicate window, so the window is the minimum.
+        ObjectNode config = JsonNodeFactory.instance
+                .objectNode()
+                .put("name", name)
+                .put("storage", "file")
+                .put("num_replicas", 1)
+                .put("duplicate_window", Duration.ofMillis(100).toNanos());
+        config.putArray("subjects").add(name + ".>");
+        ObjectNode withSource = config.deepCopy();
+        withSource.putArray("sources").addObject().put("name", copied.name());
+        request(query, "STREAM.CREATE." + name, withSource.toString());
         long copiedMessages = 0;
         long lastProgress = console.clock().nanos();
         while (copiedMessages < messages && console.clock().nanos() - lastProgress < STALL_TIMEOUT.toNanos()) {
@@ -156,7 +165,7 @@ public record SalvageRun(
             }
             console.pause(POLL_INTERVAL);
         }
-        request(query, "STREAM.UPDATE." + name, config + "}");
+        request(query, "STREAM.UPDATE." + name, config.toString());
     }
 
     private static long messageCount(StreamInspector streamInfos, String stream) throws QueryFault {
@@ -174,8 +183,8 @@ public record SalvageRun(
 
     private static void request(ClusterQuery query, String api, String payload) throws QueryFault, BackupException {
         Reply reply = query.ask(Login.JETSTREAM + "." + api, payload, REQUEST_TIMEOUT);
-        Optional<String> error = reply instanceof Reply.Answer answer
-                ? JetStreamError.in(answer.text())
+        Optional<String> error = reply instanceof Reply.Answer
+                ? reply.error().map(JetStreamApiError::text)
                 : Optional.of("there is no answer");
         if (error.isPresent()) {
             throw new BackupException("nats-server refused `" + api + "`: " + Messages.sentence(error.get()) + ".");

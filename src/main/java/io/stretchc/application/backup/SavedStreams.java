@@ -10,12 +10,11 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Up to when the messages of streams are in a backup. */
+/** The newest backup of each stream, from which {@code status} computes the age of backups. */
 public record SavedStreams(SortedMap<StreamId, NewestBackup> newest) {
-    /** The newest backup of a stream, with the sequence at which it ends. */
     public record NewestBackup(Instant createdAt, long lastSequence) {}
 
-    /** Looks for backups below a directory; their archives are not read. */
+    /** Finds the backups below a directory, without reading their archives. */
     public static SavedStreams below(String directory) throws BackupException {
         var newest = new TreeMap<StreamId, NewestBackup>();
         for (BackupSearch.Found found : BackupSearch.below(directory)) {
@@ -33,13 +32,13 @@ public record SavedStreams(SortedMap<StreamId, NewestBackup> newest) {
     }
 
     /**
-     * The time for each stream in files; the beginning of 1970 without a backup. One that got no message since its backup is
-     * saved up to now: `backup` does not save it again.
+     * Returns, for each stream with file storage, the time up to which its messages are backed up; the epoch if it has
+     * no backup. A stream without new messages is backed up until now, because {@code backup} does not save it again.
      */
     public SortedMap<StreamId, Instant> upTo(ClusterSnapshot snapshot, Instant now) {
         var times = new TreeMap<StreamId, Instant>();
         for (StreamState stream : snapshot.streams()) {
-            if (stream.config().storage().equals("file")) {
+            if (stream.config().isFileStorage()) {
                 StreamId id = StreamId.of(stream);
                 NewestBackup saved = newest.getOrDefault(id, new NewestBackup(Instant.EPOCH, -1));
                 long lastSequence = stream.most(StreamState.Copy::lastSequence);

@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A nats-server in no cluster, on the loopback interface, which only this command can log in to. */
+/** A temporary nats-server outside any cluster. It listens on a random loopback port, and has a random password. */
 final class StandaloneServer implements AutoCloseable {
     private static final Pattern CLIENT_URL = Pattern.compile("nats://127\\.0\\.0\\.1:\\d+");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -31,7 +31,7 @@ final class StandaloneServer implements AutoCloseable {
     private final LocalServer server;
     private final String password = UUID.randomUUID().toString();
 
-    /** Prepares a server; all that it writes is in this directory. */
+    /** Writes the configuration of a server that keeps all its files in the given directory. */
     StandaloneServer(Path directory, ServerBinary binary, Console console) throws IOException {
         this.directory = directory;
         this.console = console;
@@ -63,7 +63,7 @@ final class StandaloneServer implements AutoCloseable {
         return server.store();
     }
 
-    /** Starts it, and waits until it has read its store. */
+    /** Starts the server, and returns credentials once it has loaded its store and listens. */
     Login start() throws BackupException {
         try {
             Processes.startAndWait(server, directory, Map.of());
@@ -86,10 +86,10 @@ final class StandaloneServer implements AutoCloseable {
         }
     }
 
-    /** Stops it in order, so that everything is on its disk. */
+    /** Stops the server gracefully, so that its store is complete. */
     void stop() throws BackupException {
         try {
-            Processes.end(server); // it deletes the file with its port
+            Processes.end(server); // The server deletes its ports file, so the next start finds only the new one.
         } catch (LocalServerException e) {
             throw new BackupException(e.getMessage());
         }

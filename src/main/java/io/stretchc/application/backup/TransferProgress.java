@@ -5,7 +5,7 @@ import io.stretchc.render.BackupView;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How far a transfer is; the console shows it while it lasts. Used by several threads. */
+/** Shows the progress of a transfer on the console. Thread-safe. */
 final class TransferProgress {
     private static final int BAR_WIDTH = 24;
 
@@ -16,9 +16,9 @@ final class TransferProgress {
     private final long startNanos;
 
     /**
-     * Begins a transfer.
+     * Starts showing the progress.
      *
-     * @param totalBytes the number of bytes that are expected; 0 when there are none
+     * @param totalBytes the expected size; may be 0
      */
     TransferProgress(Console console, String activity, long totalBytes) {
         this.console = console;
@@ -34,20 +34,24 @@ final class TransferProgress {
 
     private String currentLine() {
         long transferred = transferredBytes.get();
+        String line =
+                formatLine(activity, transferred, totalBytes, console.clock().nanos() - startNanos);
+        if (!console.terminal().err()) {
+            return line;
+        }
         int filledWidth = totalBytes <= 0 ? 0 : (int) Math.min(BAR_WIDTH, BAR_WIDTH * transferred / totalBytes);
-        return (console.terminal().err() ? "#".repeat(filledWidth) + ".".repeat(BAR_WIDTH - filledWidth) + " " : "")
-                + formatLine(activity, transferred, totalBytes, console.clock().nanos() - startNanos);
+        return "#".repeat(filledWidth) + ".".repeat(BAR_WIDTH - filledWidth) + " " + line;
     }
 
-    /** The text of the progress line. */
     static String formatLine(String activity, long transferred, long totalBytes, long elapsedNanos) {
         double bytesPerSecond = transferred / Math.max(1e-3, elapsedNanos / 1e9);
-        long remaining = Math.max(0, totalBytes - transferred);
-        String eta = totalBytes <= 0 || bytesPerSecond <= 0
-                ? ""
-                : String.format(Locale.ROOT, ", about %.0f s left", Math.ceil(remaining / bytesPerSecond));
-        return activity + ": " + BackupView.size(transferred) + " of "
+        String line = activity + ": " + BackupView.size(transferred) + " of "
                 + BackupView.size(Math.max(transferred, totalBytes)) + ", " + BackupView.size((long) bytesPerSecond)
-                + "/s" + eta;
+                + "/s";
+        if (totalBytes <= 0 || bytesPerSecond <= 0) {
+            return line;
+        }
+        long remaining = Math.max(0, totalBytes - transferred);
+        return line + String.format(Locale.ROOT, ", about %.0f s left", Math.ceil(remaining / bytesPerSecond));
     }
 }

@@ -1,3 +1,3 @@
-/** Backs up and restores streams of a live cluster. */
+/** The work of {@code backup}, {@code restore-stream} and {@code salvage}. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.application.backup;

@@ -4,10 +4,10 @@ import io.stretchc.backups.manifest.ArchiveFormat;
 import java.util.Set;
 
 /**
- * The content of an archive that was read to its end.
+ * What a verified archive contains.
  *
- * @param consumers names of the consumers whose state is in it
- * @param messages number of messages; -1 if only the server can count them, as in the block files of a tar
- * @param lastSequence sequence of the last message; -1 if only the server can tell
+ * @param consumers the names of the consumers whose state it has
+ * @param messages the number of messages; -1 for a tar, whose message blocks only a server can read
+ * @param lastSequence the sequence of the last message; -1 for a tar
  */
 public record ArchiveContents(ArchiveFormat format, Set<String> consumers, long messages, long lastSequence) {}

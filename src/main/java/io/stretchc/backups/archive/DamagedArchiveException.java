@@ -2,12 +2,9 @@ package io.stretchc.backups.archive;
 
 import java.io.IOException;
 
-/**
- * An archive is not as a nats-server wrote it: it was cut off or changed, or it is another kind of file. The message is
- * half a sentence.
- */
+/** An archive was truncated or modified, or is another kind of file. */
 public final class DamagedArchiveException extends IOException {
-    /** Creates a fault; the message continues a sentence that begins with "the archive". */
+    /** Creates the exception. The message continues a sentence that begins with "the archive". */
     public DamagedArchiveException(String message) {
         super(message);
     }

@@ -2,7 +2,10 @@ package io.stretchc.backups.archive;
 
 /**
  * Decodes one block of S2. S2 is Snappy with two additions: blocks have up to 4 MiB, and a copy with offset 0 repeats
- * the offset of the copy before it and has its own encoding of lengths. No Java library reads it.
+ * the offset of the previous copy and has its own encoding of lengths. No Java library reads it.
+ *
+ * <p>A block is its decoded length as a varint, followed by elements. The two low bits of an element's first byte tell
+ * whether it is a literal, or a copy of earlier output with an offset of 1, 2 or 4 bytes.
  */
 final class S2Block {
     private static final int LITERAL = 0;
@@ -29,7 +32,7 @@ final class S2Block {
         return new S2Block(in, begin, end).decodeInto(out);
     }
 
-    /** The unpacked size that the block states, in bytes. */
+    /** Returns the decoded length that a block declares, in bytes. */
     static long decodedLength(byte[] in, int begin, int end) throws DamagedArchiveException {
         return new S2Block(in, begin, end).decodedLength();
     }
@@ -93,10 +96,12 @@ final class S2Block {
         return written;
     }
 
+    /** Codes from 60 to 63 mean that the length follows in 1 to 4 bytes. */
     private int literalLength(int code) throws DamagedArchiveException {
         return code < 60 ? code + 1 : readLittleEndian(code - 59) + 1;
     }
 
+    /** Codes from 5 to 7 mean that the length follows in 1 to 3 bytes. */
     private int repeatLength(int code) throws DamagedArchiveException {
         return switch (code) {
             case 5 -> readLittleEndian(1) + 4;
@@ -107,8 +112,8 @@ final class S2Block {
     }
 
     /**
-     * Copies bytes. The source and the destination may overlap, so that bytes written by this copy are copied again;
-     * these are copied one by one.
+     * Copies earlier output. If source and destination overlap, the copy repeats its own output, and so must go byte by
+     * byte.
      */
     private static void copy(byte[] out, int position, int offset, int runLength) {
         if (runLength <= offset) {

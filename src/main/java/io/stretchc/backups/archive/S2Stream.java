@@ -2,20 +2,22 @@ package io.stretchc.backups.archive;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 
 /**
- * Unpacks an S2 stream chunk by chunk and checks each chunk against its CRC-32C, so that no changed byte goes
- * unnoticed. The framing is that of Snappy, with another identifier and blocks of up to 4 MiB. Memory is needed for two
- * blocks.
+ * Decompresses an S2 stream chunk by chunk, and checks each chunk against its CRC-32C. The framing is that of Snappy,
+ * with another identifier and blocks of up to 4 MiB. Each chunk has a type byte, a 3-byte length and, if it has data, a
+ * checksum. Memory is needed for two blocks.
  */
 final class S2Stream extends InputStream {
     private static final int INITIAL_BUFFER_BYTES = 1 << 12;
     private static final int MAX_BLOCK_BYTES = 4 << 20;
-    /** A block that cannot be compressed is a few bytes longer. */
+    /** An incompressible block grows a little when it is encoded. */
     private static final int MAX_CHUNK_BYTES = MAX_BLOCK_BYTES + MAX_BLOCK_BYTES / 6 + 64;
 
+    private static final int CHECKSUM_BYTES = 4;
     private static final int COMPRESSED = 0x00;
     private static final int UNCOMPRESSED = 0x01;
     private static final int STREAM_IDENTIFIER = 0xff;
@@ -37,7 +39,7 @@ final class S2Stream extends InputStream {
     /**
      * Creates a stream.
      *
-     * @param progress receives the number of bytes of each chunk
+     * @param progress receives the decompressed size of each chunk
      */
     S2Stream(InputStream in, LongConsumer progress) {
         this.in = in;
@@ -50,7 +52,7 @@ final class S2Stream extends InputStream {
         return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
-    /** The next bytes; -1 at the end, which must be the end of a chunk. */
+    /** Reads decompressed bytes. The input may end only between two chunks. */
     @Override
     public int read(byte[] buffer, int offset, int length) throws IOException {
         while (position == end) {
@@ -68,7 +70,7 @@ final class S2Stream extends InputStream {
         return new DamagedArchiveException("is cut off");
     }
 
-    /** Unpacks the next chunk, which may be empty. Returns whether there was one. */
+    /** Reads the next chunk, which may have no data. Returns false at the end of the input. */
     private boolean readChunk() throws IOException {
         int count = in.readNBytes(header, 0, header.length);
         if (count == 0) {
@@ -78,7 +80,7 @@ final class S2Stream extends InputStream {
             throw truncated();
         }
         int chunkType = header[0] & 0xff;
-        int length = (header[1] & 0xff) | ((header[2] & 0xff) << 8) | ((header[3] & 0xff) << 16);
+        int length = littleEndian(header, 1, 3);
         if (!identified && chunkType != STREAM_IDENTIFIER) {
             throw new DamagedArchiveException("is not an S2 stream");
         }
@@ -86,7 +88,8 @@ final class S2Stream extends InputStream {
             throw new DamagedArchiveException("holds a chunk that is too large");
         }
         if (chunkType >= FIRST_SKIPPABLE && chunkType != STREAM_IDENTIFIER) {
-            if (in.readNBytes(length).length < length) { // read, not skipped: the caller hashes all bytes
+            if (in.readNBytes(length).length
+                    < length) { // The chunk is read instead of skipped, because the caller hashes all bytes.
                 throw truncated();
             }
             return true;
@@ -101,7 +104,7 @@ final class S2Stream extends InputStream {
             checkIdentifier(length);
             return true;
         }
-        if (chunkType > UNCOMPRESSED || length < 4) {
+        if (chunkType > UNCOMPRESSED || length < CHECKSUM_BYTES) {
             throw new DamagedArchiveException("holds a chunk of an unknown type");
         }
         unpack(chunkType, length);
@@ -110,8 +113,7 @@ final class S2Stream extends InputStream {
 
     private void checkIdentifier(int length) throws DamagedArchiveException {
         for (byte[] identifier : IDENTIFIERS) {
-            identified |=
-                    length == identifier.length && java.util.Arrays.equals(chunk, 0, length, identifier, 0, length);
+            identified |= length == identifier.length && Arrays.equals(chunk, 0, length, identifier, 0, length);
         }
         if (!identified) {
             throw new DamagedArchiveException("is not an S2 stream");
@@ -130,24 +132,35 @@ final class S2Stream extends InputStream {
     private void unpack(int chunkType, int length) throws DamagedArchiveException {
         int size;
         if (chunkType == COMPRESSED) {
-            ensureBlockCapacity(S2Block.decodedLength(chunk, 4, length));
-            size = S2Block.decode(chunk, 4, length, block);
+            ensureBlockCapacity(S2Block.decodedLength(chunk, CHECKSUM_BYTES, length));
+            size = S2Block.decode(chunk, CHECKSUM_BYTES, length, block);
         } else {
-            size = length - 4;
+            size = length - CHECKSUM_BYTES;
             ensureBlockCapacity(size);
-            System.arraycopy(chunk, 4, block, 0, size);
+            System.arraycopy(chunk, CHECKSUM_BYTES, block, 0, size);
         }
         crc.reset();
         crc.update(block, 0, size);
-        int checksum = (int) crc.getValue();
-        int masked = ((checksum >>> 15) | (checksum << 17)) + 0xa282ead8;
-        int storedChecksum =
-                (chunk[0] & 0xff) | ((chunk[1] & 0xff) << 8) | ((chunk[2] & 0xff) << 16) | ((chunk[3] & 0xff) << 24);
-        if (masked != storedChecksum) {
+
+        int storedChecksum = littleEndian(chunk, 0, CHECKSUM_BYTES);
+        if (mask((int) crc.getValue()) != storedChecksum) {
             throw new DamagedArchiveException("was changed: a checksum in it is wrong");
         }
         position = 0;
         end = size;
         progress.accept(size);
+    }
+
+    /** Masks a CRC-32C as the Snappy framing format prescribes. */
+    private static int mask(int checksum) {
+        return Integer.rotateRight(checksum, 15) + 0xa282ead8;
+    }
+
+    private static int littleEndian(byte[] bytes, int offset, int length) {
+        int value = 0;
+        for (int i = 0; i < length; i++) {
+            value |= (bytes[offset + i] & 0xff) << (8 * i);
+        }
+        return value;
     }
 }

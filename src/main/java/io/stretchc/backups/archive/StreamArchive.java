@@ -12,12 +12,14 @@ import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
 /**
- * Reads the archive of a stream, {@code stream.tar.s2} or {@code stream.arc.s2}, to its end, as the server that
- * restores it will: it unpacks every chunk of S2, compares it with its CRC-32C, and checks that the content is
- * well-formed up to the mark at its end. Up to nats-server 2.14 an archive is a tar of the store's files, which ends
- * with two empty blocks and contains a file {@code errors.txt} if the server met a fault. From 2.15 on it is a list of
- * messages that begins with {@code NATSARC1} and ends with an entry without a name. Of consumers, only the names are read. The
- * messages in the block files of a tar have checksums of their own, which only the server checks.
+ * Verifies the archive of a stream, {@code stream.tar.s2} or {@code stream.arc.s2}, by reading it to its end as a
+ * restoring server would. Every S2 chunk is checked against its CRC-32C, and the content must be well-formed up to its
+ * end marker. Of consumers, only the names are read.
+ *
+ * <p>Up to nats-server 2.14, an archive is a tar of the store's files. It ends with two empty blocks, and contains
+ * {@code errors.txt} if the server had an error. The messages in its block files have their own checksums, which only a
+ * server checks. From 2.15 on, an archive is a list of messages that begins with {@code NATSARC1} and ends with an
+ * entry without a name.
  */
 public final class StreamArchive {
     private static final byte[] MAGIC = "NATSARC1".getBytes(StandardCharsets.US_ASCII);
@@ -25,15 +27,15 @@ public final class StreamArchive {
 
     private StreamArchive() {}
 
-    /** Reads an archive and leaves the stream at its end. */
+    /** Verifies an archive, and leaves the input at its end. */
     public static ArchiveContents check(InputStream in) throws IOException, DamagedArchiveException {
         return check(in, bytes -> {});
     }
 
     /**
-     * Reads an archive.
+     * Verifies an archive.
      *
-     * @param progress receives the number of bytes of each chunk
+     * @param progress receives the decompressed size of each chunk
      */
     public static ArchiveContents check(InputStream in, LongConsumer progress)
             throws IOException, DamagedArchiveException {
@@ -55,13 +57,17 @@ public final class StreamArchive {
         }
     }
 
+    /**
+     * Entries with sequence 0 are files: {@code state.json}, which must precede the messages, and one for each
+     * consumer.
+     */
     private static ArchiveContents readMessageList(DataInputStream archive)
             throws IOException, DamagedArchiveException {
         var consumers = new TreeSet<String>();
         long count = 0;
         long lastSequence = 0;
         boolean hasState = false;
-        byte[] name = new byte[256];
+
         while (true) {
             long nameLength = readVarint(archive);
             long time = readVarint(archive);
@@ -78,8 +84,8 @@ public final class StreamArchive {
             if (nameLength == 0 && time == 0 && sequence == 0 && headerBytes == 0 && bodyBytes == 0) {
                 break;
             }
-            name = name.length < nameLength ? new byte[(int) nameLength] : name;
-            archive.readFully(name, 0, (int) nameLength);
+            byte[] name = new byte[(int) nameLength];
+            archive.readFully(name);
             archive.skipNBytes(headerBytes + bodyBytes);
             if (sequence != 0) {
                 if (!hasState || sequence <= lastSequence) {
@@ -89,7 +95,7 @@ public final class StreamArchive {
                 count++;
                 continue;
             }
-            String path = new String(name, 0, (int) nameLength, StandardCharsets.UTF_8);
+            String path = new String(name, StandardCharsets.UTF_8);
             if (path.equals("state.json")) {
                 hasState = true;
             } else {

@@ -13,16 +13,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Walks through a tar from header to header, checks the sum of each, and ends at the two empty blocks. Servers write the
- * PAX format.
+ * Reads a tar from header to header, verifies the checksum of each, and ends at the two empty blocks. nats-server
+ * writes the PAX format.
  */
 final class TarReader {
     private static final int BLOCK_BYTES = 512;
     private static final byte[] ZERO_BLOCK = new byte[BLOCK_BYTES];
     private static final int MAX_PAX_HEADER_BYTES = 1 << 20;
-    /** A record such as {@code 30 path=msgs/1.blk}, which replaces what the next header says. */
+    /** Matches a record such as {@code 30 path=msgs/1.blk}, which overrides a field of the next header. */
     private static final Pattern PAX_RECORD = Pattern.compile("(?m)^\\d+ (path|size)=(.*)$");
 
+    private static final int NAME_OFFSET = 0;
+    private static final int NAME_BYTES = 100;
+    private static final int SIZE_OFFSET = 124;
+    private static final int SIZE_BYTES = 12;
+    private static final int CHECKSUM_OFFSET = 148;
+    private static final int CHECKSUM_BYTES = 8;
+    private static final int TYPE_OFFSET = 156;
+    private static final byte TYPE_PAX_HEADER = 'x';
+    private static final byte TYPE_FILE = '0';
+    private static final byte TYPE_FILE_LEGACY = 0;
     private final DataInputStream archive;
     private final byte[] header = new byte[BLOCK_BYTES];
 
@@ -34,17 +44,18 @@ final class TarReader {
         var paths = new TreeSet<String>();
         var paxRecords = new HashMap<String, String>();
         while (readHeader()) {
-            long size = Long.parseLong("0" + headerField(124, 12), 8);
-            if (header[156] == 'x') {
+            long size = octalField(SIZE_OFFSET, SIZE_BYTES);
+            byte type = header[TYPE_OFFSET];
+            if (type == TYPE_PAX_HEADER) {
                 readPaxHeader(size, paxRecords);
                 continue;
             }
-            if (header[156] != '0' && header[156] != 0) {
+            if (type != TYPE_FILE && type != TYPE_FILE_LEGACY) {
                 throw DamagedArchiveException.malformed();
             }
             size = paxRecords.containsKey("size") ? Long.parseLong(paxRecords.get("size")) : size;
             archive.skipNBytes((size + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES);
-            paths.add(paxRecords.getOrDefault("path", headerField(0, 100)));
+            paths.add(paxRecords.getOrDefault("path", headerField(NAME_OFFSET, NAME_BYTES)));
             paxRecords.clear();
         }
         if (paths.contains("errors.txt")) {
@@ -60,7 +71,9 @@ final class TarReader {
         return new ArchiveContents(ArchiveFormat.TAR, consumers, -1, -1);
     }
 
-    /** Reads the next header. Nothing may follow the last one except zeros, with which other programs fill the last record. */
+    /**
+     * Reads the next header, and returns false at the end. Only zeros may follow the end; other programs pad with them.
+     */
     private boolean readHeader() throws IOException {
         archive.readFully(header);
         if (!isZero(BLOCK_BYTES)) {
@@ -68,8 +81,8 @@ final class TarReader {
             return true;
         }
         archive.readFully(header);
-        for (int n = BLOCK_BYTES; n >= 0; n = archive.read(header)) {
-            if (!isZero(n)) {
+        for (int length = BLOCK_BYTES; length >= 0; length = archive.read(header)) {
+            if (!isZero(length)) {
                 throw DamagedArchiveException.malformed();
             }
         }
@@ -83,9 +96,10 @@ final class TarReader {
     private void verifyHeaderChecksum() throws DamagedArchiveException {
         long sum = 0;
         for (int i = 0; i < BLOCK_BYTES; i++) {
-            sum += i >= 148 && i < 156 ? ' ' : header[i] & 0xff;
+            boolean inChecksumField = i >= CHECKSUM_OFFSET && i < CHECKSUM_OFFSET + CHECKSUM_BYTES;
+            sum += inChecksumField ? ' ' : header[i] & 0xff;
         }
-        if (sum != Long.parseLong("0" + headerField(148, 8), 8)) {
+        if (sum != octalField(CHECKSUM_OFFSET, CHECKSUM_BYTES)) {
             throw DamagedArchiveException.malformed();
         }
     }
@@ -107,5 +121,9 @@ final class TarReader {
         return new String(header, offset, length, StandardCharsets.UTF_8)
                 .replaceFirst("(?s)\0.*", "")
                 .strip();
+    }
+
+    private long octalField(int offset, int length) {
+        return Long.parseLong("0" + headerField(offset, length), 8);
     }
 }

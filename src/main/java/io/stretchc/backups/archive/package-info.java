@@ -1,3 +1,3 @@
-/** Archives of streams as nats-server makes them, read to their end. */
+/** Verifies the stream archives that nats-server writes, without a server. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.backups.archive;

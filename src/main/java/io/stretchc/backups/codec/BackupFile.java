@@ -9,21 +9,20 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.backups.manifest.BackupManifest.State;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.platform.json.JsonText;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The file {@code backup.json} of the {@code nats} CLI: the configuration and state that the server reported when the
- * archive was begun, and that it needs when the stream is restored. Fields that this program does not know are kept.
- *
- * @param config the configuration of the stream
- * @param state its state
+ * The file {@code backup.json} of the {@code nats} CLI: the configuration and the state that the server reported when
+ * it began the archive, and that it needs for a restore. Unknown fields are kept.
  */
 public record BackupFile(ObjectNode config, JsonNode state) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Reads the answer to {@code STREAM.SNAPSHOT} or such a file; empty if the text is neither. */
+    /** Parses such a file, or the response to {@code STREAM.SNAPSHOT}; empty if the text is neither. */
     public static Optional<BackupFile> read(String text) {
         JsonNode root = JsonText.tree(text);
         return root.path("config") instanceof ObjectNode config
@@ -33,7 +32,7 @@ public record BackupFile(ObjectNode config, JsonNode state) {
                 : Optional.empty();
     }
 
-    /** The text of the file, formatted as the CLI does. */
+    /** Formats the file as the {@code nats} CLI does. */
     public String text() {
         var indent = new DefaultIndenter("  ", "\n");
         var printer = new DefaultPrettyPrinter(Separators.createDefaultInstance()
@@ -49,45 +48,51 @@ public record BackupFile(ObjectNode config, JsonNode state) {
         }
     }
 
-    /** The configuration of the stream, in one line of JSON. */
+    /** Returns the configuration as one line of JSON. */
     public String configJson() {
         return config.toString();
     }
 
-    /** Name of the stream. */
+    /** Returns the name of the stream. */
     public String stream() {
         return config.path("name").asText();
     }
 
-    /** The retention policy: {@code limits}, {@code interest} or {@code workqueue}. */
+    /** Returns the retention policy as the JetStream API spells it. */
     public String retention() {
         return config.path("retention").asText("limits");
     }
 
-    /** The number of replicas; 1 if the configuration does not say. */
-    public int replicas() {
-        return Math.max(1, config.path("num_replicas").asInt(1));
+    public boolean isWorkQueue() {
+        return retention().equals("workqueue");
     }
 
-    /** The names of the streams that this one has as sources, as in its configuration; a mirror has none. */
+    /** Returns whether the stream removes messages once its consumers have acknowledged them. */
+    public boolean removesAcknowledgedMessages() {
+        return !retention().equals("limits");
+    }
+
+    public int replicas() {
+        return Math.max(1, ParsedStreamConfig.from(config).replicas());
+    }
+
+    /** Returns the names of the stream's sources. The origin of a mirror is not among them. */
     public List<String> sources() {
         return sources(config);
     }
 
-    /** The names of the streams that a stream with this configuration has as sources. */
-    public static List<String> sources(JsonNode config) {
-        return config.path("sources")
-                .valueStream()
-                .map(s -> s.path("name").asText())
+    /** Returns the names of the sources in a stream configuration. */
+    static List<String> sources(JsonNode config) {
+        return ParsedStreamConfig.from(config).sources().stream()
+                .map(StreamSource::name)
                 .toList();
     }
 
-    /** Counts. */
     public State counts() {
         return counts(state);
     }
 
-    /** The counts in a state that a server reported. */
+    /** Reads the counts from a stream state of the JetStream API. */
     public static State counts(JsonNode state) {
         return new State(
                 state.path("messages").asLong(),
@@ -97,10 +102,10 @@ public record BackupFile(ObjectNode config, JsonNode state) {
     }
 
     /**
-     * The request for {@code STREAM.RESTORE}.
+     * Builds the body of {@code STREAM.RESTORE}.
      *
-     * @param tags placement tags to use instead of the present ones; empty to keep them
-     * @param replicas number of replicas; 0 to keep it
+     * @param tags the placement tags to use; empty to keep the saved ones
+     * @param replicas the number of replicas; 0 to keep the saved one
      */
     public String request(List<String> tags, int replicas) {
         ObjectNode restoredConfig = config.deepCopy();

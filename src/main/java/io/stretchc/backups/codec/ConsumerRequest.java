@@ -3,47 +3,45 @@ package io.stretchc.backups.codec;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.backups.manifest.BackupManifest.Consumer;
-import io.stretchc.platform.json.JsonText;
+import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 
 /** Builds the request that recreates a consumer from its entry in a manifest. */
 public final class ConsumerRequest {
-    private static final String REPLICAS = "num_replicas";
+    private static final int AS_MANY_AS_THE_STREAM = 0;
     private static final String DELIVER_POLICY = "deliver_policy";
 
     private ConsumerRequest() {}
 
     /** Returns whether the consumer is durable. Clients create the others again when they reconnect. */
     public static boolean isDurable(Consumer consumer) {
-        return !JsonText.tree(consumer.config()).path("durable_name").asText().isEmpty();
+        return ParsedConsumerConfig.parse(consumer.config()).isDurable();
     }
 
     /**
-     * The body of {@code CONSUMER.CREATE}. The consumer resumes after its acknowledgement floor, so it may get messages
-     * again, but misses none.
+     * Builds the body of {@code CONSUMER.CREATE}. The consumer resumes after its ack floor, so messages may be
+     * redelivered, but none is skipped.
      *
      * @param streamReplicas the number of replicas of the restored stream
      */
     public static String create(Consumer consumer, BackupFile stream, int streamReplicas) {
+        ParsedConsumerConfig saved = ParsedConsumerConfig.parse(consumer.config());
+        boolean followedStream = saved.replicas() == stream.replicas() && streamReplicas != stream.replicas();
+        if (saved.replicas() > streamReplicas || followedStream) {
+            saved = saved.withReplicas(AS_MANY_AS_THE_STREAM);
+        }
+        ObjectNode config = saved.toTree();
         ObjectNode request = JsonNodeFactory.instance.objectNode().put("stream_name", stream.stream());
-        ObjectNode config = request.putObject("config");
-        if (JsonText.tree(consumer.config()) instanceof ObjectNode saved) {
-            config.setAll(saved);
-        }
-        int replicas = config.path(REPLICAS).asInt();
-        if (replicas > streamReplicas || (replicas == stream.replicas() && streamReplicas != replicas)) {
-            config.put(REPLICAS, 0); // as many as the stream
-        }
-        // These streams have dropped the acknowledged messages, and accept no other policy than "all".
-        boolean workQueue = stream.retention().equals("workqueue");
+        request.set("config", config);
+        // A work queue has dropped the acknowledged messages, and accepts no other deliver policy than "all".
         long start = startSequence(consumer, config.path(DELIVER_POLICY).asText());
-        if (start > 0 && !workQueue) {
+        if (start > 0 && !stream.isWorkQueue()) {
             config.put(DELIVER_POLICY, "by_start_sequence").put("opt_start_seq", start);
             config.remove("opt_start_time");
         }
         return request.toString();
     }
 
-    /** The first sequence to deliver; 0 if the deliver policy of the consumer gives the right one. */
+    /** Returns the first sequence to deliver; 0 if the consumer's deliver policy gives the right one. */
     private static long startSequence(Consumer consumer, String deliverPolicy) {
         if (consumer.ackFloor().consumer() > 0) {
             return consumer.ackFloor().stream() + 1;

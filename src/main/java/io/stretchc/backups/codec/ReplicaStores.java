@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks each server what its own store holds. After a restore, the leader calls followers current for some seconds while
- * they still have no message, and a consumer on such a follower delivers nothing (2.12.15).
+ * Asks each server what its own store holds. For a few seconds after a restore, the leader reports followers as current
+ * although they have no messages, and a consumer on such a follower delivers nothing (2.12.15).
  *
  * @param system a connection to the system account
  */
@@ -19,7 +19,9 @@ public record ReplicaStores(ClusterQuery system) {
     private static final Duration QUIET_PERIOD = Duration.ofMillis(300);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** The last sequence of each replica that reports the stream; empty if this user may not ask the servers. */
+    /**
+     * Returns the last sequence of each replica that reports the stream; empty if this user may not ask the servers.
+     */
     public List<Long> lastSequences(String account, String stream) throws QueryFault {
         String request = JsonText.line(
                 JsonNodeFactory.instance.objectNode().put("account", account).put("streams", true));

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The configuration of a stream in the store of a server.
+ * The configuration of a stream, read from the store of a server.
  *
- * @param standaloneConfig the request by which a server that runs alone creates the stream, without limits: no message may be removed for
- *     its age
+ * @param standaloneConfig a configuration with which a standalone server can create the stream. It has no limits, so
+ *     that no message expires.
  * @param replicas the number of replicas that the stream had
  */
 public record StoredConfig(String standaloneConfig, int replicas) {
-    /** What would remove messages, ask other servers for some, or need a cluster. */
+    /** The settings that would remove messages, fetch messages from other streams, or need a cluster. */
     private static final List<String> OMITTED_SETTINGS = List.of("""
             Created allow_msg_schedules allow_msg_ttl consumer_limits discard_new_per_subject first_seq mirror
             placement republish sealed sources subject_delete_marker_ttl subject_transform template_owner""".split("\\s+"));
 
-    /** Reads the file {@code meta.inf}; empty if it is something else. */
+    /** Parses the file {@code meta.inf}; empty if it is not a JSON object. */
     public static Optional<StoredConfig> read(String text) {
         if (!(JsonText.tree(text) instanceof ObjectNode config)) {
             return Optional.empty();

@@ -19,41 +19,39 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 
-/** Reads the state of the streams of an account, as far as backups need it. */
+/** Reads the state of an account's streams and consumers through the JetStream API, for backups and restores. */
 public record StreamInspector(ClusterQuery account) {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
-    /** A list waits up to 4 s for servers that do not answer (2.9.10 to 2.15.1). */
+    /** A list request waits up to 4 s for unreachable servers (2.9.10 to 2.15.1). */
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * A stream as its leader reports it.
      *
-     * @param leader empty if the stream has none, and on a server without a cluster
-     * @param currentReplicas number of current replicas, including the leader
-     * @param consumers number of consumers
-     * @param stateAndConfig state and configuration, for comparison
+     * @param leader empty if the stream has none, and on a standalone server
+     * @param currentReplicas the number of current replicas, including the leader; 0 without a leader
+     * @param stateAndConfig the JSON of both, for the fingerprint
      */
     public record Info(
             State state, String leader, int replicas, int currentReplicas, int consumers, String stateAndConfig) {
-        /** Returns whether the stream has a leader and all its replicas, each of them current. */
+        /** Returns whether the stream has a leader and all its replicas are current. */
         public boolean isFullyReplicated() {
             return currentReplicas >= replicas;
         }
     }
 
     /**
-     * A stream and its consumers.
+     * The consumers of a stream, and a fingerprint of the stream.
      *
-     * @param unreachable the names of the consumers that do not respond, as when they have no leader
-     * @param fingerprint hash of both; it stays the same as long as nothing is stored, removed, delivered or
-     *     acknowledged
+     * @param unreachable the names of the consumers that do not respond, for example because they have no leader
+     * @param fingerprint a hash that stays the same as long as nothing is stored, removed, delivered or acknowledged
      */
     public record Inspection(List<Consumer> consumers, SortedSet<String> unreachable, String fingerprint) {}
 
-    /** A stream and its sources; a mirror has none in this sense. */
+    /** A stream and the names of its sources. The origin of a mirror is not among them. */
     public record StreamSources(String stream, List<String> sources) {}
 
-    /** Reads a stream; empty if its leader does not answer. */
+    /** Reads a stream; empty if its leader does not respond. */
     public Optional<Info> info(String stream) throws QueryFault {
         JsonNode answer = account.ask("$JS.API.STREAM.INFO." + stream, "", REQUEST_TIMEOUT)
                 .tree();
@@ -63,12 +61,7 @@ public record StreamInspector(ClusterQuery account) {
         }
         JsonNode cluster = answer.path("cluster");
         String leader = cluster.path("leader").asText();
-        int current = cluster.isObject() && leader.isEmpty() ? 0 : 1;
-        for (JsonNode replica : cluster.path("replicas")) {
-            boolean isCurrent = replica.path("current").asBoolean()
-                    && !replica.path("offline").asBoolean();
-            current += current > 0 && isCurrent ? 1 : 0;
-        }
+        int current = cluster.isObject() && leader.isEmpty() ? 0 : 1 + countCurrentFollowers(cluster);
         return Optional.of(new Info(
                 BackupFile.counts(state),
                 leader,
@@ -78,7 +71,7 @@ public record StreamInspector(ClusterQuery account) {
                 state + "\n" + answer.path("config")));
     }
 
-    /** Reads a stream and its consumers; empty if its leader does not answer. */
+    /** Reads a stream and its consumers; empty if its leader does not respond, or the consumers cannot be listed. */
     public Optional<Inspection> inspect(String stream) throws QueryFault {
         Optional<Info> info = info(stream);
         if (info.isEmpty()) {
@@ -102,7 +95,7 @@ public record StreamInspector(ClusterQuery account) {
         return Optional.of(new Inspection(consumers, unreachable, Sha256.named(digest)));
     }
 
-    /** Adds the consumers of a stream that respond to a list, by name, and returns the names of the others. */
+    /** Adds the consumers that respond to a list, sorted by name, and returns the names of the others. */
     private SortedSet<String> listConsumers(String stream, List<Consumer> consumers) throws QueryFault, Unlisted {
         SortedSet<String> unreachable =
                 JetStreamList.read(account, "CONSUMER.LIST." + stream, "consumers", LIST_TIMEOUT, info -> {
@@ -123,7 +116,7 @@ public record StreamInspector(ClusterQuery account) {
                 node.path("consumer_seq").asLong(), node.path("stream_seq").asLong());
     }
 
-    /** The number of a stream's consumers that answer; those without a leader do not. */
+    /** Counts the consumers that respond. Those without a leader do not. */
     public int countReachableConsumers(String stream) throws QueryFault {
         var consumers = new ArrayList<Consumer>();
         try {
@@ -134,7 +127,7 @@ public record StreamInspector(ClusterQuery account) {
         return consumers.size();
     }
 
-    /** The names of a stream's consumers, including those without a leader; empty if they cannot be listed. */
+    /** Lists the consumers of a stream, including those without a leader; empty if the request fails. */
     public Optional<Set<String>> consumerNames(String stream) throws QueryFault {
         try {
             return Optional.of(JetStreamList.names(account, "CONSUMER.NAMES." + stream, "consumers", REQUEST_TIMEOUT));
@@ -143,7 +136,7 @@ public record StreamInspector(ClusterQuery account) {
         }
     }
 
-    /** The names of the account's streams, including those without a leader. */
+    /** Lists the account's streams, including those without a leader. */
     public SortedSet<String> streamNames() throws QueryFault {
         try {
             return JetStreamList.names(account, "STREAM.NAMES", "streams", REQUEST_TIMEOUT);
@@ -152,7 +145,7 @@ public record StreamInspector(ClusterQuery account) {
         }
     }
 
-    /** The streams of the account that have a leader, and the sources of each, as far as they are listed. */
+    /** Lists the sources of each stream that has a leader. The result may be incomplete. */
     public List<StreamSources> listStreamSources() throws QueryFault {
         var all = new ArrayList<StreamSources>();
         try {
@@ -161,8 +154,16 @@ public record StreamInspector(ClusterQuery account) {
                 all.add(new StreamSources(config.path("name").asText(), BackupFile.sources(config)));
             });
         } catch (Unlisted e) {
-            // what is listed is told
+            // The list only feeds a warning, so a part of it is good enough.
         }
         return all;
+    }
+
+    private static int countCurrentFollowers(JsonNode cluster) {
+        return (int) cluster.path("replicas")
+                .valueStream()
+                .filter(replica -> replica.path("current").asBoolean()
+                        && !replica.path("offline").asBoolean())
+                .count();
     }
 }

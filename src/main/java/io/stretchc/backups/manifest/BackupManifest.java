@@ -9,18 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a backup of a stream, and the checksums that prove it complete. It is stored beside the two files of
- * the {@code nats} CLI.
+ * Describes the backup of a stream, with the checksums that prove it complete. It is stored beside the two files of the
+ * {@code nats} CLI.
  *
- * @param cluster cluster of the stream
- * @param version version of the server that made the archive
- * @param taken when the backup was requested, in whole seconds
- * @param state state of the stream when the archive was begun; messages that were stored while it was made may be in it
- *     too
- * @param live fingerprint of the stream and its consumers at that time; as long as it stays the same, nothing has
- *     changed
- * @param files files with their sizes and checksums
- * @param config configuration of the stream as JSON
+ * @param version the version of the server that wrote the archive
+ * @param taken when the backup was requested, truncated to seconds
+ * @param state the state of the stream when the archive was begun; the archive may also have later messages
+ * @param live the fingerprint of the stream and its consumers at that time; empty if they could not be read
+ * @param config the configuration of the stream, as JSON
  * @param consumers the consumers with their positions, including those that the archive lacks
  * @param unreachableConsumers the consumers that had no leader, so that the backup lacks their current positions
  */
@@ -45,7 +41,7 @@ public record BackupManifest(
                 consumers.stream().sorted(Comparator.comparing(Consumer::name)).toList();
     }
 
-    /** Counts of a stream. */
+    /** The size and the sequence range of a stream. */
     public record State(
             @JsonProperty("messages") long messages,
             @JsonProperty("bytes") long bytes,
@@ -53,7 +49,7 @@ public record BackupManifest(
             @JsonProperty("last_sequence") long lastSequence) {}
 
     /**
-     * A file.
+     * The size and the checksum of a file of the backup.
      *
      * @param sha256 the digest in hexadecimal digits
      */
@@ -63,9 +59,9 @@ public record BackupManifest(
             @JsonProperty("sha256") String sha256) {}
 
     /**
-     * A consumer when the archive was begun.
+     * A consumer at the time when the archive was begun.
      *
-     * @param config configuration as JSON
+     * @param config its configuration, as JSON
      */
     public record Consumer(
             @JsonProperty("name") String name,
@@ -78,23 +74,23 @@ public record BackupManifest(
             @JsonProperty("consumer") long consumer,
             @JsonProperty("stream") long stream) {}
 
-    /** What became of a backup of a stream. */
+    /** The result of backing up a stream. */
     public sealed interface Outcome {
-        /** The manifest of its backup; null if there is no current one. */
+        /** Returns the manifest of the stream's up-to-date backup; null if the backup failed. */
         default @Nullable BackupManifest manifest() {
             return null;
         }
 
-        /** A new backup was made. */
+        /** A new backup was created. */
         record Made(BackupManifest manifest) implements Outcome {}
 
         /** There is a backup already, and the stream has not changed since. */
         record Unchanged(BackupManifest manifest) implements Outcome {}
 
         /**
-         * No backup was made. An earlier one stays as it was.
+         * No backup was created. An earlier one is left as it was.
          *
-         * @param why the reason, as half a sentence
+         * @param why the reason, as a clause
          */
         record Failed(String why) implements Outcome {}
     }

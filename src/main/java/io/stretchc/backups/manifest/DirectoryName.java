@@ -6,22 +6,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Turns the name of an account or a stream into the name of a directory. Plain names stay as they are, since the {@code
- * nats} CLI takes the name of the directory as that of the stream. Every other character becomes a percent sign and two
- * digits for each of its bytes, so that no name leads to another directory.
+ * Converts the name of an account or a stream to the name of a directory. Plain names stay as they are, because the
+ * {@code nats} CLI takes the name of the directory as that of the stream. All other characters are percent-encoded, so
+ * that no name can lead to another directory.
  */
 public final class DirectoryName {
     private static final String UNESCAPED_PUNCTUATION = "-_.$@+=,~";
 
     private DirectoryName() {}
 
-    /** The directory of a name. */
     public static String of(String name) {
         String text = Messages.percent(name, UNESCAPED_PUNCTUATION);
         return text.isEmpty() ? "%" : text.replaceFirst("^[.]", "%2E");
     }
 
-    /** The name that a directory stands for; null if the directory was not named by this class. */
+    /** Decodes the name of a directory; empty if this class would not have produced it. */
     public static Optional<String> decode(String directory) {
         if (directory.equals("%")) {
             return Optional.of("");

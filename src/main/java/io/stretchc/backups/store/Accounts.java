@@ -5,9 +5,9 @@ import io.stretchc.cluster.observe.QueryFault;
 
 /** Connections to the accounts of a cluster. */
 public interface Accounts {
-    /** Sends requests in an account. */
+    /** Returns the connection for API requests in an account. */
     ClusterQuery query(String account) throws QueryFault;
 
-    /** Transfers archives of an account's streams. */
+    /** Returns the connection for transferring the archives of an account's streams. */
     Transfer transfer(String account) throws QueryFault;
 }

@@ -10,22 +10,23 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A directory of backups: it has a directory for each account, as {@code nats account backup} makes them, and in it one
- * for each stream. An unfinished backup is in {@code .partial} beside the accounts, where no tool mistakes it for a
- * backup. When it is on disk, it is moved into its place. Only one process writes at a time.
+ * A locked directory of backups. It has a subdirectory for each account, as {@code nats account backup} creates them,
+ * and in that one for each stream. An unfinished backup is kept in {@code .partial}, where no tool mistakes it for a
+ * backup, and is moved into place once it is on disk.
  */
 public record BackupDirectory(Path root, FileChannel lock) implements AutoCloseable {
-    /** The place of unfinished backups. */
+    /** The subdirectory for unfinished backups. */
     static final String PARTIAL = ".partial";
 
     private static final String PREVIOUS = "former";
     private static final String STAGING = "fresh";
 
-    /** Opens a directory, and creates it if it does not exist. */
+    /** Locks a directory, and creates it if it does not exist. */
     public static BackupDirectory open(String name) throws BackupException {
         try {
             Path root = Path.of(name);
@@ -40,14 +41,14 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
         }
     }
 
-    /** The directory for the backup of a stream. */
+    /** Returns the backup of a stream, which need not exist. */
     public StoredBackup backupOf(String account, String stream) {
         return new StoredBackup(root.resolve(DirectoryName.of(account)).resolve(DirectoryName.of(stream)));
     }
 
     /**
-     * The manifest of a backup, if its files are as the manifest says. If an interrupted run had put the backup aside
-     * to replace it, it is moved back first.
+     * Returns the manifest of a stream's backup, if the files match it. If an interrupted run has moved the backup
+     * aside in order to replace it, it is moved back first.
      */
     public Optional<BackupManifest> intactManifest(String account, String stream) throws BackupException {
         StoredBackup stored = backupOf(account, stream);
@@ -64,11 +65,11 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
         try {
             return stored.manifest().filter(stored::isIntact);
         } catch (BackupException e) {
-            return Optional.empty(); // the backup is made anew
+            return Optional.empty(); // A damaged backup is replaced.
         }
     }
 
-    /** Creates an empty directory for a new backup. */
+    /** Creates an empty directory in which a new backup is written before it is published. */
     Path createStaging(String account, String stream) throws IOException {
         Path staging = partialDirectory(account, stream).resolve(STAGING);
         AtomicFile.delete(staging);
@@ -76,7 +77,7 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
         return staging;
     }
 
-    /** Moves a finished backup into its place; only then is the former backup deleted. */
+    /** Moves a finished backup into place. The previous backup is deleted only after that. */
     void publish(String account, String stream) throws IOException {
         Path staging = partialDirectory(account, stream).resolve(STAGING);
         Path previous = partialDirectory(account, stream).resolve(PREVIOUS);
@@ -98,7 +99,7 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
     }
 
     private static Path parent(Path path) {
-        return java.util.Objects.requireNonNull(path.getParent());
+        return Objects.requireNonNull(path.getParent());
     }
 
     @Override
@@ -112,7 +113,7 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
                 }
             }
         } catch (IOException e) {
-            // the next backup reuses what is left
+            // The next run cleans up what is left.
         }
     }
 }

@@ -2,9 +2,8 @@ package io.stretchc.backups.store;
 
 import io.stretchc.language.diag.StretchcException;
 
-/** A backup cannot be made or used. The message is one or more sentences for the operator. */
+/** A backup cannot be created or used. The message tells the operator why, and what to do. */
 public final class BackupException extends StretchcException {
-    /** Creates a fault; the message says what to do about it. */
     public BackupException(String message) {
         super(Kind.INVALID, message);
     }

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds backups below a directory by the names of their files; whether a backup is complete is only checked when it is
- * chosen. The account is that of the manifest. Without a manifest it is the name of the surrounding directory, since
- * the {@code nats} CLI does not record it.
+ * Finds backups below a directory by the names of their files, without verifying them. The account of a backup is that
+ * in its manifest. Without a manifest it is the name of the parent directory, because the {@code nats} CLI does not
+ * record it.
  */
 public final class BackupSearch {
     private static final int MAX_DEPTH = 8;
@@ -25,17 +25,17 @@ public final class BackupSearch {
     private BackupSearch() {}
 
     /**
-     * A possible backup.
+     * A directory that seems to hold a backup.
      *
      * @param account empty if it is unknown
-     * @param hasManifest whether a manifest tells the account, and not only the directory around the backup
-     * @param made when it was made, according to its manifest or else the time of its file
-     * @param fault why it cannot be used; empty if no fault was found yet
+     * @param hasManifest whether the account is from a manifest, and not only from the name of the parent directory
+     * @param made the time in the manifest, or else the modification time of {@code backup.json}
+     * @param fault why it cannot be used; empty if no problem has been found yet
      */
     public record Found(
             StoredBackup backup, String account, boolean hasManifest, String stream, Instant made, String fault) {}
 
-    /** All backups, in the order of their paths. */
+    /** Returns all backups, in the order of their paths. */
     public static List<Found> below(String name) throws BackupException {
         Path root;
         try {
@@ -46,8 +46,8 @@ public final class BackupSearch {
         if (!Files.isDirectory(root)) {
             throw new BackupException("There is no directory " + Messages.of(name) + ".");
         }
-        try (Stream<Path> all =
-                Files.find(root, MAX_DEPTH, (p, a) -> a.isDirectory() && !isPartial(root.relativize(p)))) {
+        try (Stream<Path> all = Files.find(
+                root, MAX_DEPTH, (path, attributes) -> attributes.isDirectory() && !isPartial(root.relativize(path)))) {
             return all.sorted()
                     .map(StoredBackup::new)
                     .filter(StoredBackup::exists)
@@ -67,16 +67,22 @@ public final class BackupSearch {
             Optional<BackupManifest> manifest = backup.manifest();
             if (manifest.isPresent()) {
                 BackupManifest saved = manifest.get();
-                return new Found(backup, saved.account(), true, saved.stream(), saved.taken(), "");
+                return new Found(backup, saved.account(), /* hasManifest= */ true, saved.stream(), saved.taken(), "");
             }
             BackupFile file = backup.file();
             Instant createdAt = Files.getLastModifiedTime(backup.directory().resolve(StoredBackup.FILE))
                     .toInstant();
-            return new Found(backup, accountFromParentDirectory(backup, root), false, file.stream(), createdAt, "");
+            return new Found(
+                    backup,
+                    accountFromParentDirectory(backup, root),
+                    /* hasManifest= */ false,
+                    file.stream(),
+                    createdAt,
+                    "");
         } catch (BackupException e) {
-            return new Found(backup, "", false, "", Instant.EPOCH, e.getMessage());
+            return unreadable(backup, e.getMessage());
         } catch (IOException e) {
-            return new Found(backup, "", false, "", Instant.EPOCH, "It cannot be read.");
+            return unreadable(backup, "It cannot be read.");
         }
     }
 
@@ -85,5 +91,9 @@ public final class BackupSearch {
         boolean isSearchRoot = backup.directory().equals(root);
         Path name = parent == null || isSearchRoot ? null : parent.getFileName();
         return name == null ? "" : DirectoryName.decode(name.toString()).orElse("");
+    }
+
+    private static Found unreadable(StoredBackup backup, String problem) {
+        return new Found(backup, "", /* hasManifest= */ false, "", Instant.EPOCH, problem);
     }
 }

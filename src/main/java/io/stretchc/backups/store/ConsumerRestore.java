@@ -5,7 +5,7 @@ import io.stretchc.backups.codec.StreamInspector;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.Consumer;
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.JetStreamError;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.diag.Messages;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import java.util.Set;
 public record ConsumerRestore(StoredBackup.Whole backup) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** The consumers to recreate. */
+    /** Returns the consumers to recreate. */
     public List<Consumer> consumers() {
         return backup.manifest().map(BackupManifest::consumers).orElse(List.of()).stream()
                 .filter(consumer -> !backup.contents().consumers().contains(consumer.name()))
@@ -29,7 +29,9 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
                 .toList();
     }
 
-    /** What the operator has to know about the consumers after the restore; empty if all came from the archive. */
+    /**
+     * Returns what the operator must know about the consumers after the restore; empty if all came from the archive.
+     */
     public List<String> remarks() {
         var remarks = new ArrayList<String>();
         List<String> recreated = consumers().stream().map(Consumer::name).toList();
@@ -38,9 +40,9 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
                     Recreated from the manifest: %s. [It resumes after its|They resume after their] acknowledgement
                     floor, so some messages may be redelivered.""", recreated));
         }
-        boolean removesAcknowledged = !backup.file().retention().equals("limits");
+
         if (!recreated.isEmpty()
-                && removesAcknowledged
+                && backup.file().removesAcknowledgedMessages()
                 && !backup.contents().consumers().isEmpty()) {
             remarks.add(Messages.text(
                     """
@@ -64,7 +66,7 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
         return remarks;
     }
 
-    /** Creates those that do not exist, so it can be repeated. Returns why some are still missing. */
+    /** Creates the consumers that do not exist yet, and so can be retried. Returns why some are still missing. */
     public Optional<String> create(ClusterQuery account) throws QueryFault {
         String stream = backup.file().stream();
         var inspector = new StreamInspector(account);
@@ -83,8 +85,8 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
                     "$JS.API.CONSUMER.CREATE." + stream + "." + consumer.name(),
                     ConsumerRequest.create(consumer, backup.file(), streamReplicas),
                     TIMEOUT);
-            Optional<String> error = reply instanceof ClusterQuery.Reply.Answer answer
-                    ? JetStreamError.in(answer.text())
+            Optional<String> error = reply instanceof ClusterQuery.Reply.Answer
+                    ? reply.error().map(JetStreamApiError::text)
                     : Optional.of("no response");
             error.ifPresent(
                     reason -> failures.add(Messages.of(consumer.name()) + " (" + Messages.sentence(reason) + ")"));

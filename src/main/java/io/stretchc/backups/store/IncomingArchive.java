@@ -23,10 +23,10 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * An archive that is being received. One thread writes it to its file; another hashes it and reads it to its end, as
- * the server that restores it will, and is at most a few pieces behind. Its findings and its SHA-256 are about the
- * bytes that arrived. The size and CRC-32C, which are read back once the file is on disk, prove that the file holds
- * these bytes. Damage that the disk does later is found by the SHA-256, which is checked before each use of a backup.
+ * Receives an archive and verifies it at the same time. The calling thread writes the chunks to a file. A second
+ * thread, at most a few chunks behind, hashes them and reads the archive as a restoring server would. At the end, the
+ * file is read back and compared by size and CRC-32C with the bytes that arrived. Later damage on the disk is detected
+ * by the SHA-256, which is checked before each use of a backup.
  */
 final class IncomingArchive implements Transfer.Sink, AutoCloseable {
     private final Path path;
@@ -36,11 +36,11 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
     private long size;
 
     /**
-     * Begins to receive an archive.
+     * Starts the verifying thread.
      *
      * @param path a file that does not exist yet
-     * @param maxLagBytes number of bytes that reading may be behind
-     * @param progress receives the number of unpacked bytes that were read
+     * @param maxLagBytes how far the verification may be behind before {@link #more} blocks
+     * @param progress receives the decompressed size of each verified chunk
      */
     IncomingArchive(Path path, int maxLagBytes, LongConsumer progress) throws IOException {
         this.path = path;
@@ -50,10 +50,10 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
         Threads.start("read archive", verification);
     }
 
-    /** The content that arrived and is on disk. */
+    /** A complete archive on disk. */
     record Received(ArchiveContents contents, long bytes, String sha256) {}
 
-    /** The result of reading the pieces. */
+    /** What the verifying thread computed from the received bytes. */
     private record Verification(ArchiveContents contents, String sha256, long crc) {}
 
     @Override
@@ -64,10 +64,10 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
         pipe.flush();
     }
 
-    /** Ends the archive: the file is on disk, holds the bytes that arrived, and is a complete archive. */
+    /** Forces the file to disk, and checks that it holds the received bytes and that they are a complete archive. */
     Received finish() throws IOException {
         pipe.close();
-        channel.force(true);
+        channel.force(/* metaData= */ true);
         Verification verified = Threads.result(verification, IOException.class, InterruptedIOException::new);
         if (checksumOnDisk() != verified.crc()) {
             throw new IOException("the file does not hold the bytes that were written to it");
@@ -81,7 +81,7 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
         channel.close();
     }
 
-    /** Reads pieces until they end, even if they are damaged, so that the receiving thread never waits. */
+    /** Consumes all chunks, even after finding damage, so that the receiving thread never blocks. */
     private static Verification verify(InputStream chunks, LongConsumer progress) throws IOException {
         var crc = new CRC32C();
         MessageDigest digest = Sha256.begin();
@@ -95,6 +95,7 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
         return new Verification(contents, Sha256.hex(digest), crc.getValue());
     }
 
+    /** Returns the CRC-32C of the file; -1 if its size is wrong. */
     private long checksumOnDisk() throws IOException {
         var crc = new CRC32C();
         try (var file = new CheckedInputStream(Files.newInputStream(path), crc)) {

@@ -21,7 +21,7 @@ final class SavedConsumers {
     private final SortedSet<String> unreachable = new TreeSet<>();
 
     /**
-     * Takes the consumers from their list, or else from the reports of the servers.
+     * Takes each consumer from the JetStream API's list, or else from the reports of the servers.
      *
      * @param listed empty without a meta leader
      * @param observed the consumers in the reports of the servers
@@ -55,7 +55,7 @@ final class SavedConsumers {
         }
     }
 
-    /** Keeps what the backup that is being replaced has of the consumers that are unreachable now. */
+    /** Takes the consumers that are unreachable now from the backup that is being replaced. */
     void keepUnreachable(List<Consumer> previous) {
         previous.stream()
                 .filter(consumer -> unreachable.contains(consumer.name()))
@@ -67,7 +67,7 @@ final class SavedConsumers {
         return List.copyOf(consumers.values());
     }
 
-    /** The names of those without a leader whose state is not in the archive either. */
+    /** Returns the names of the consumers that have no leader and are not in the archive either. */
     List<String> unreachable(Set<String> archived) {
         return unreachable.stream().filter(name -> !archived.contains(name)).toList();
     }

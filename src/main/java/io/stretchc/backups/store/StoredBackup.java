@@ -8,7 +8,7 @@ import io.stretchc.backups.codec.BackupFile;
 import io.stretchc.backups.manifest.ArchiveFormat;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.FileSum;
-import io.stretchc.cluster.observe.JetStreamError;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.hash.Sha256;
@@ -29,15 +29,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * The directory of one backup. It contains {@code backup.json} and {@code stream.tar.s2} or {@code stream.arc.s2}, as
- * the {@code nats} CLI writes and reads them, and a manifest if this program made it. The CLI ignores the manifest.
+ * the {@code nats} CLI writes and reads them, and a manifest if stretchc created it. The CLI ignores the manifest.
  */
 public record StoredBackup(Path directory) {
-    /** Configuration and state. */
+    /** The name of the {@link BackupFile}. */
     public static final String FILE = "backup.json";
-    /** The file name of the manifest. */
+
     public static final String MANIFEST = "stretchc.json";
 
     private static final List<String> ARCHIVE_NAMES =
@@ -49,10 +50,10 @@ public record StoredBackup(Path directory) {
     private static final long SLOWEST_BYTES_PER_SECOND = 2_000_000;
 
     /**
-     * A complete backup that was read to its end.
+     * A backup that was read to its end and found complete.
      *
-     * @param manifest null if another program made the backup
-     * @param sha256 digest of its archive
+     * @param manifest empty if another program created the backup
+     * @param sha256 the digest of the archive
      */
     public record Whole(
             Path directory,
@@ -61,7 +62,7 @@ public record StoredBackup(Path directory) {
             Optional<BackupManifest> manifest,
             ArchiveContents contents,
             String sha256) {
-        /** Why servers of a release cannot restore it; empty if they can. */
+        /** Returns why a server version cannot restore the backup; empty if it can. */
         public Optional<String> refusal(ServerVersion version) {
             return contents.format().isRestorableBy(version)
                     ? Optional.empty()
@@ -71,13 +72,13 @@ public record StoredBackup(Path directory) {
         }
 
         /**
-         * Restores the stream: sends the whole archive, and waits until the server has unpacked it. The server creates the
-         * stream when the whole archive has arrived (a tar) or while it arrives (from 2.15 on), and deletes it again if the
-         * transfer ends early or no piece arrives for some seconds. The other replicas follow later.
+         * Sends the archive, and waits until the server has unpacked it. The server creates the stream after the
+         * archive has arrived (a tar) or while it arrives (from 2.15 on). It deletes the stream again if the transfer
+         * ends early or stalls for a few seconds. The other replicas catch up later.
          *
-         * @param tags placement tags to use instead of the former ones; empty to keep them
-         * @param replicas number of replicas; 0 to keep it
-         * @param progress receives the number of bytes that the server took
+         * @param tags the placement tags to use; empty to keep the saved ones
+         * @param replicas the number of replicas; 0 to keep the saved one
+         * @param progress receives the size of each chunk that is sent
          */
         public void restore(Transfer transfer, List<String> tags, int replicas, LongConsumer progress)
                 throws TransferException, IOException {
@@ -90,9 +91,9 @@ public record StoredBackup(Path directory) {
                             progress.accept(chunk.length);
                             return chunk;
                         });
-                Optional<String> error = JetStreamError.in(answer);
+                Optional<JetStreamApiError> error = JetStreamApiError.parse(answer);
                 if (error.isPresent()) {
-                    throw new TransferException(false, error.get());
+                    throw TransferException.permanent(error.get());
                 }
             }
         }
@@ -105,7 +106,11 @@ public record StoredBackup(Path directory) {
                 || Files.isRegularFile(directory.resolve(MANIFEST), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** The manifest, without a look at the other files; null if there is none. A damaged one is a fault. */
+    /**
+     * Reads only the manifest; empty if there is none.
+     *
+     * @throws BackupException if it is damaged
+     */
     public Optional<BackupManifest> manifest() throws BackupException {
         Path path = directory.resolve(MANIFEST);
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -118,7 +123,7 @@ public record StoredBackup(Path directory) {
         throw unusable("Its manifest " + MANIFEST + " " + ((BackupCodec.Reading.Bad) reading).why() + ".");
     }
 
-    /** The configuration and state, without a look at the other files. */
+    /** Reads only {@code backup.json}. */
     public BackupFile file() throws BackupException {
         Path path = directory.resolve(FILE);
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -128,10 +133,10 @@ public record StoredBackup(Path directory) {
                 .orElseThrow(() -> unusable("Its file " + FILE + " is not in the format of the nats CLI."));
     }
 
-    /** Returns whether the files have the size and checksum of the manifest; the archive is not unpacked. */
+    /** Returns whether all files have the size and the checksum in the manifest. The archive is not decompressed. */
     public boolean isIntact(BackupManifest manifest) {
         try {
-            against(manifest, file(), true);
+            checkAgainstManifest(manifest, file(), name -> true);
             return true;
         } catch (BackupException | IOException e) {
             return false;
@@ -139,8 +144,8 @@ public record StoredBackup(Path directory) {
     }
 
     /**
-     * Reads the whole backup once: compares the files with the manifest, if there is one, and reads the archive to its
-     * end. Changes nothing.
+     * Verifies the backup in one pass: compares the files with the manifest, if there is one, and reads the archive to
+     * its end.
      */
     public Whole check() throws BackupException {
         Optional<BackupManifest> manifest = manifest();
@@ -156,7 +161,7 @@ public record StoredBackup(Path directory) {
         Path archive = archives.get(0);
         try {
             if (manifest.isPresent()) {
-                against(manifest.get(), file, false); // the archive is hashed while it is read
+                checkAgainstManifest(manifest.get(), file, FILE::equals); // The archive is hashed while it is read.
             }
             return readArchive(archive, file, manifest);
         } catch (IOException e) {
@@ -164,7 +169,7 @@ public record StoredBackup(Path directory) {
         }
     }
 
-    /** Reads the archive once to its end, for its content and its checksum. */
+    /** Verifies and hashes the archive. A wrong checksum is reported in preference to the damage that it explains. */
     private Whole readArchive(Path archive, BackupFile file, Optional<BackupManifest> manifest)
             throws BackupException, IOException {
         MessageDigest digest = Sha256.begin();
@@ -197,11 +202,11 @@ public record StoredBackup(Path directory) {
     }
 
     /**
-     * Compares the files with the manifest.
+     * Compares the sizes of all files with the manifest, and the checksums of some.
      *
-     * @param archive whether to compare the checksum of the archive, too
+     * @param isHashed selects by name the files whose checksum is compared
      */
-    private void against(BackupManifest manifest, BackupFile file, boolean archive)
+    private void checkAgainstManifest(BackupManifest manifest, BackupFile file, Predicate<String> isHashed)
             throws BackupException, IOException {
         for (FileSum checksum : manifest.files()) {
             if (!checksum.name().equals(FILE) && !ARCHIVE_NAMES.contains(checksum.name())) {
@@ -213,7 +218,7 @@ public record StoredBackup(Path directory) {
                 throw unusable("Its file " + checksum.name() + " has " + size + " bytes instead of " + checksum.bytes()
                         + ": it is cut off, or was replaced.");
             }
-            if ((archive || checksum.name().equals(FILE)) && !FileHash.of(path).equals(checksum.sha256())) {
+            if (isHashed.test(checksum.name()) && !FileHash.of(path).equals(checksum.sha256())) {
                 throw checksumMismatch(checksum.name());
             }
         }
@@ -226,6 +231,10 @@ public record StoredBackup(Path directory) {
         return unusable("Its file " + name + " was changed after it was written: its SHA-256 differs.");
     }
 
+    /**
+     * Rejects an archive that has fewer messages, and ends earlier, than the stream did. A tar has no counts to
+     * compare.
+     */
     private ArchiveContents checkMessageCount(ArchiveContents contents, BackupFile file) throws BackupException {
         if (contents.messages() >= 0
                 && contents.lastSequence() > 0

@@ -29,13 +29,12 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * Makes backups of streams, each complete or not at all. A backup is written beside its place, checked to its end while
- * it arrives, compared with the file once that is on disk, and only then moved into place. If there is a complete
- * backup of a stream that has not changed since, it is kept, so that a run that was interrupted continues where it
- * stopped. Memory holds only the pieces under way and a few that are being checked.
+ * Backs up streams, each completely or not at all. A backup is written to a staging directory, verified while it
+ * arrives, and only then moved into place. A complete backup of a stream that has not changed since is kept, so an
+ * interrupted run continues where it stopped. Only the chunks in flight and those being verified are in memory.
  *
- * <p>A server makes the archive on the leader of the stream (2.9.10 to 2.15.1), and gives up if no acknowledgement
- * arrives for 2 to 5 s. From 2.15 on it reports this; earlier servers just stop, which shows in the end of the archive.
+ * <p>The stream's leader writes the archive (2.9.10 to 2.15.1), and gives up if it gets no ack for 2 to 5 s. From 2.15
+ * on it reports that. Earlier versions just stop, which shows as a truncated archive.
  */
 public record StreamBackups(BackupDirectory directory, Accounts accounts, InstantSource clock, Settings settings) {
     private static final int MAX_ATTEMPTS = 3;
@@ -44,14 +43,13 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
     /**
      * The settings for receiving archives.
      *
-     * @param chunkBytes size of a piece in bytes
-     * @param windowBytes number of bytes that may be under way for one stream
-     * @param chunkTimeout how long to wait for the next piece
+     * @param windowBytes how many unacknowledged bytes a server may send for one stream
+     * @param chunkTimeout how long to wait for the next chunk
      */
     public record Settings(int chunkBytes, int windowBytes, Duration chunkTimeout) {
         private static final int MAX_VERIFICATION_LAG_BYTES = 4 << 20;
 
-        /** Bytes that arrived and are not read yet. */
+        /** Returns how many received bytes may wait for their verification. */
         int verificationLagBytes() {
             return Math.max(2 * chunkBytes, Math.min(windowBytes, MAX_VERIFICATION_LAG_BYTES));
         }
@@ -66,15 +64,15 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
             String account, String stream, String cluster, ServerVersion version, List<ConsumerState> consumers) {}
 
     /**
-     * Makes a backup of a stream.
+     * Backs up a stream, with up to three attempts.
      *
-     * @param progress receives the number of unpacked bytes of messages that have arrived since its last call
+     * @param progress receives the number of decompressed bytes that have arrived since its last call
      */
     public Outcome take(Target target, LongConsumer progress) throws QueryFault, BackupException {
         String lastFailure = "";
-        for (int i = 0; i < MAX_ATTEMPTS; i++) {
+        for (int failedAttempts = 0; failedAttempts < MAX_ATTEMPTS; failedAttempts++) {
             try {
-                return attemptBackup(target, i, progress);
+                return attemptBackup(target, failedAttempts, progress);
             } catch (TransferException e) {
                 lastFailure = String.valueOf(e.getMessage());
                 if (!e.passing()) {
@@ -122,13 +120,14 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
             archive = incoming.finish();
         }
         BackupFile file = BackupFile.read(response)
-                .orElseThrow(() -> new TransferException(false, "the server gave an unknown answer"));
+                .orElseThrow(() -> TransferException.permanent("the server gave an unknown answer"));
         ArchiveContents contents = archive.contents();
         Files.move(
                 staging.resolve(INCOMING_FILE),
                 staging.resolve(contents.format().fileName()));
         String text = file.text();
         writeDurably(staging.resolve(StoredBackup.FILE), text);
+        // A lower last sequence means that the stream was recreated, and the old consumers are not its own.
         previous.filter(old -> old.cluster().equals(target.cluster()))
                 .filter(old -> old.state().lastSequence() <= file.counts().lastSequence())
                 .ifPresent(old -> consumers.keepUnreachable(old.consumers()));
@@ -164,7 +163,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
     private static void writeDurably(Path path, String text) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             Channels.newOutputStream(channel).write(text.getBytes(StandardCharsets.UTF_8));
-            channel.force(true);
+            channel.force(/* metaData= */ true);
         }
     }
 }

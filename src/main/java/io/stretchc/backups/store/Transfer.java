@@ -3,14 +3,14 @@ package io.stretchc.backups.store;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Transfers archives of streams over a connection to one account. Several threads may use it at a time. */
+/** Transfers the archives of streams over a connection to one account. Thread-safe. */
 public interface Transfer extends AutoCloseable {
-    /** Receives an archive piece by piece. A fault that it throws ends the transfer. */
+    /** Receives an archive chunk by chunk. An exception ends the transfer. */
     interface Sink {
         void more(byte[] chunk) throws IOException;
     }
 
-    /** Provides an archive piece by piece, each of limited size; an empty piece marks the end. */
+    /** Provides an archive chunk by chunk. An empty chunk marks the end. */
     interface Source {
         byte[] more(int maxBytes) throws IOException;
     }
@@ -22,22 +22,21 @@ public interface Transfer extends AutoCloseable {
     }
 
     /**
-     * Lets the server make an archive ({@code STREAM.SNAPSHOT}) and acknowledges each piece when it arrives.
+     * Requests an archive with {@code STREAM.SNAPSHOT}, and acknowledges each chunk as it arrives.
      *
-     * @param chunkBytes size of a piece in bytes
-     * @param windowBytes number of bytes that may be under way
-     * @param chunkTimeout how long to wait for the next piece
-     * @return the server's answer to the request
+     * @param windowBytes how many unacknowledged bytes the server may send
+     * @param chunkTimeout how long to wait for the next chunk
+     * @return the server's response to the request
      */
     String snapshot(String stream, Scope scope, int chunkBytes, int windowBytes, Duration chunkTimeout, Sink sink)
             throws TransferException, IOException;
 
     /**
-     * Restores an archive ({@code STREAM.RESTORE}).
+     * Sends an archive with {@code STREAM.RESTORE}.
      *
-     * @param request configuration and state
-     * @param unpackTimeout how long the server may take to unpack the archive after the last piece
-     * @return the server's last answer
+     * @param request the configuration and the state of the stream, as JSON
+     * @param unpackTimeout how long the server may take after the last chunk
+     * @return the server's final response
      */
     String restore(String stream, String request, Duration unpackTimeout, Source source)
             throws TransferException, IOException;

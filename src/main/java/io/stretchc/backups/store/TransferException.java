@@ -31,6 +31,11 @@ public final class TransferException extends Exception {
         return new TransferException(message, /* retryable= */ false, null);
     }
 
+    /** Wraps an error that the server reported after the last chunk. A restore is not repeated then, whatever the status. */
+    static TransferException permanent(JetStreamApiError error) {
+        return new TransferException(error.text(), /* retryable= */ false, error);
+    }
+
     /** Wraps an error of the JetStream API. It is retryable if its status is 503. */
     public static TransferException of(JetStreamApiError error) {
         return new TransferException(Messages.sentence(error.text()), error.isUnavailable(), error);

@@ -1,3 +1,3 @@
-/** Backups of streams on disk: making, finding, checking and restoring them. */
+/** Creates, finds, verifies and restores the backups of streams in a directory. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.backups.store;

@@ -12,7 +12,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How old the backups of streams are, as a person would say it. */
 final class SavedStreamsTest {
     private static final Instant MONDAY = Instant.parse("2026-01-05T00:00:00Z");
     private static final Instant TUESDAY = Instant.parse("2026-01-06T00:00:00Z");
@@ -21,9 +20,12 @@ final class SavedStreamsTest {
     @TempDir
     private Path home = Path.of("");
 
-    /** The stream `foo` ends at 5; a stream in memory is not backed up by every release. */
+    /**
+     * The stream {@code foo} ends at sequence 5. The stream in memory is ignored, because not every version can back it
+     * up.
+     */
     @Test
-    void theNewestBackupCountsAndAStreamWithoutNewMessagesIsSaved() throws Exception {
+    void streamIsSavedUntilItsNewestBackupOrUntilNowIfUnchanged() throws Exception {
         World world = World.healthy()
                 .with("bar", new World.Stream("us_1", "us_2", "emea_1"))
                 .with("passing", new World.Stream("us_1", "us_2", "emea_1"));
@@ -31,16 +33,16 @@ final class SavedStreamsTest {
         StreamId foo = new StreamId("APP", "foo");
         StreamId bar = new StreamId("APP", "bar");
 
-        backup("monday", 3, MONDAY);
-        backup("tuesday", 4, TUESDAY);
+        writeBackup("monday", 3, MONDAY);
+        writeBackup("tuesday", 4, TUESDAY);
         assertThat(SavedStreams.below(home.toString()).upTo(world.look(), NOW))
                 .containsExactlyInAnyOrderEntriesOf(Map.of(foo, TUESDAY, bar, Instant.EPOCH));
 
-        backup("tuesday", 5, TUESDAY);
+        writeBackup("tuesday", 5, TUESDAY);
         assertThat(SavedStreams.below(home.toString()).upTo(world.look(), NOW)).containsEntry(foo, NOW);
     }
 
-    private void backup(String day, int last, Instant made) throws Exception {
+    private void writeBackup(String day, int last, Instant made) throws Exception {
         Path file = Files.createDirectories(home.resolve(day + "/APP/foo")).resolve("backup.json");
         Files.writeString(file, "{\"config\":{\"name\":\"foo\"},\"state\":{\"last_seq\":" + last + "}}");
         Files.setLastModifiedTime(file, FileTime.from(made));

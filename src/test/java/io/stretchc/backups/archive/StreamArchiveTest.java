@@ -16,19 +16,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
-/** Archives that nats-server 2.12.15 and 2.15.1 made, whole and in every way cut off or changed. */
+/** Uses archives written by nats-server 2.12.15 and 2.15.1. */
 final class StreamArchiveTest {
     private static final byte[] S2_IDENTIFIER = {(byte) 0xff, 6, 0, 0, 'S', '2', 's', 'T', 'w', 'O'};
 
     @Test
-    void whatServersMakeIsRead() throws Exception {
+    void tarAndMessageArchivesOfRealServersAreAccepted() throws Exception {
         assertThat(check(readFixture("tar.s2"))).isEqualTo(new ArchiveContents(ArchiveFormat.TAR, Set.of(), -1, -1));
         assertThat(check(readFixture("messages.s2")))
                 .isEqualTo(new ArchiveContents(ArchiveFormat.MESSAGES, Set.of("dur"), 40, 40));
     }
 
     @Test
-    void nothingThatIsCutOffIsTakenForWhole() throws Exception {
+    void archiveTruncatedAtAnyLengthIsRejected() throws Exception {
         for (String name : new String[] {"tar.s2", "messages.s2"}) {
             byte[] all = readFixture(name);
             for (int length = 0; length < all.length; length++) {
@@ -40,19 +40,19 @@ final class StreamArchiveTest {
         }
     }
 
-    /** A bit of how it is packed may change nothing of what it unpacks to, such as where in a row of zeros it copies from. */
+    /** Some bits of the encoding do not affect the content, such as where in a run of zeros a copy begins. */
     @Test
-    void noChangedBitGoesThrough() throws Exception {
+    void flippedBitIsRejectedUnlessTheContentIsUnchanged() throws Exception {
         for (String name : new String[] {"tar.s2", "messages.s2"}) {
             byte[] all = readFixture(name);
-            byte[] content = unpacked(all);
+            byte[] content = decompress(all);
             for (int at = 0; at < all.length; at++) {
                 for (int bit = 0; bit < 8; bit += 3) {
                     byte[] changed = all.clone();
                     changed[at] ^= (byte) (1 << bit);
                     try {
                         check(changed);
-                        assertThat(unpacked(changed))
+                        assertThat(decompress(changed))
                                 .as(name + " at " + at + ", bit " + bit)
                                 .isEqualTo(content);
                     } catch (DamagedArchiveException e) {
@@ -64,7 +64,7 @@ final class StreamArchiveTest {
     }
 
     @Test
-    void whatIsNoArchiveIsTold() {
+    void fileOfAnotherFormatIsRejected() {
         for (String text : new String[] {"", "{}", "PK\u0003\u0004 a zip file", "sNaPpY", "x".repeat(5000)}) {
             assertThatThrownBy(() -> check(text.getBytes(StandardCharsets.UTF_8)))
                     .isInstanceOf(DamagedArchiveException.class);
@@ -72,7 +72,7 @@ final class StreamArchiveTest {
     }
 
     @Test
-    void aTarThatItsServerGaveUpIsNotComplete() throws Exception {
+    void tarWithErrorsFileIsRejected() throws Exception {
         var tar = new ByteArrayOutputStream();
         tar.write(tarEntry("meta.inf", "{}"));
         tar.write(tarEntry("errors.txt", "could not read message block [1]"));
@@ -83,7 +83,7 @@ final class StreamArchiveTest {
     }
 
     @Test
-    void copiesThatRepeatTheOffsetBeforeAreUnpacked() throws Exception {
+    void s2BlockWithRepeatedOffsetsIsDecoded() throws Exception {
         // "ab", a copy of 4 two back, then repeats of that offset: 4 + 1 more, then 8 + 3 by a byte of length
         byte[] block = {
             2 + 4 + 5 + 11, 1 << 2, 'a', 'b', 1, 2, 1 | 1 << 2, 0, 1 | 5 << 2, 0, 3,
@@ -95,17 +95,17 @@ final class StreamArchiveTest {
     }
 
     @Test
-    void whatIsUnpackedIsToldChunkByChunk() throws Exception {
+    void progressAddsUpToTheDecompressedSize() throws Exception {
         for (String name : new String[] {"tar.s2", "messages.s2"}) {
             byte[] all = readFixture(name);
             var progress = new AtomicLong();
             StreamArchive.check(new ByteArrayInputStream(all), progress::addAndGet);
-            assertThat(progress).as(name).hasValue(unpacked(all).length);
+            assertThat(progress).as(name).hasValue(decompress(all).length);
         }
     }
 
     @Test
-    void nothingFollowsTheEndOfATarButZeros() throws Exception {
+    void tarMayBeFollowedOnlyByZeros() throws Exception {
         var tar = new ByteArrayOutputStream();
         tar.write(tarEntry("meta.inf", "{}"));
         tar.write(new byte[1024]);
@@ -119,7 +119,7 @@ final class StreamArchiveTest {
                 .hasMessage("is not what a nats-server writes");
     }
 
-    private static byte[] unpacked(byte[] all) throws IOException, DamagedArchiveException {
+    private static byte[] decompress(byte[] all) throws IOException, DamagedArchiveException {
         var s2 = new S2Stream(new ByteArrayInputStream(all), bytes -> {});
         byte[] some = new byte[1000];
         var out = new ByteArrayOutputStream();
@@ -157,7 +157,7 @@ final class StreamArchiveTest {
         return all;
     }
 
-    /** An S2 stream of one chunk that is not packed. */
+    /** Wraps data in an S2 stream with one uncompressed chunk. */
     private static byte[] uncompressedS2(byte[] data) {
         var crc = new CRC32C();
         crc.update(data);

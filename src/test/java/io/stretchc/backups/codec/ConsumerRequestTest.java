@@ -40,7 +40,7 @@ class ConsumerRequestTest {
 
     @ParameterizedTest
     @CsvSource({"1, 3, 1", "3, 3, 3", "3, 1, 0", "3, 5, 0", "1, 5, 1"})
-    void itsReplicasFitTheRestoredStream(int saved, int streamReplicas, int requested) {
+    void replicasOfARecreatedConsumerFitTheRestoredStream(int saved, int streamReplicas, int requested) {
         var start = new Position(0, 0);
         var consumer = new Consumer("c", start, start, "{\"num_replicas\":" + saved + "}");
 

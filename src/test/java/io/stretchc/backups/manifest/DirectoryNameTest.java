@@ -4,17 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Names that lead nowhere else, and come back as they were. */
 final class DirectoryNameTest {
     @Test
-    void plainNamesStayAsTheyAre() {
+    void plainNamesAreNotEncoded() {
         for (String name : new String[] {"acc1", "KV_bucket", "$G", "a-b.c"}) {
             assertThat(DirectoryName.of(name)).isEqualTo(name);
         }
     }
 
     @Test
-    void everyNameIsOneDirectoryAndComesBack() {
+    void anyNameEncodesToOneSafeDirectoryAndDecodesAgain() {
         for (String name : new String[] {
             "",
             ".",
@@ -44,7 +43,7 @@ final class DirectoryNameTest {
     }
 
     @Test
-    void whatNoNameMakesIsNone() {
+    void nonCanonicalDirectoryNameDoesNotDecode() {
         assertThat(DirectoryName.decode("%4")).isEmpty();
         assertThat(DirectoryName.decode("%41")).isEmpty();
         assertThat(DirectoryName.decode("a b")).isEmpty();

@@ -7,19 +7,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A directory of backups: what is there is whole, at every moment. */
 class BackupDirectoryTest {
     @TempDir
     private Path home = Path.of("");
 
     @Test
-    void whatIsBeingMadeIsNotInItsPlaceYet() throws Exception {
+    void stagedBackupIsInvisibleUntilPublished() throws Exception {
         try (BackupDirectory directory = open()) {
             write(directory.createStaging("APP", "foo"), "new");
 
@@ -32,7 +32,7 @@ class BackupDirectoryTest {
     }
 
     @Test
-    void aFormerBackupIsReplacedAsAWhole() throws Exception {
+    void publishingReplacesAllFilesOfThePreviousBackup() throws Exception {
         try (BackupDirectory directory = open()) {
             Path first = directory.createStaging("APP", "foo");
             write(first, "old");
@@ -49,7 +49,7 @@ class BackupDirectoryTest {
     }
 
     @Test
-    void whatAnInterruptedBackupLeftIsNotPartOfTheNextOne() throws Exception {
+    void stagingDirectoryOfAnInterruptedBackupIsEmptied() throws Exception {
         try (BackupDirectory directory = open()) {
             Files.writeString(directory.createStaging("APP", "foo").resolve("arriving"), "half");
         }
@@ -58,9 +58,9 @@ class BackupDirectoryTest {
         }
     }
 
-    /** Killed between the two moves of a publication: the former backup is beside its place, and no other is in it. */
+    /** The process was killed between the two renames of a publication, so the backup's directory is missing. */
     @Test
-    void aFormerBackupIsPutBack() throws Exception {
+    void previousBackupIsMovedBackAfterAnInterruptedPublication() throws Exception {
         write(Files.createDirectories(home.resolve(".partial/APP/foo/former")), "old");
 
         try (BackupDirectory directory = open()) {
@@ -71,7 +71,7 @@ class BackupDirectoryTest {
     }
 
     @Test
-    void aFormerBackupDoesNotComeBackOverANewOne() throws Exception {
+    void previousBackupDoesNotOverwriteAPublishedOne() throws Exception {
         write(Files.createDirectories(home.resolve(".partial/APP/foo/former")), "old");
         write(Files.createDirectories(home.resolve("APP/foo")), "new");
 
@@ -83,7 +83,7 @@ class BackupDirectoryTest {
     }
 
     @Test
-    void oneProcessWritesAtATime() throws Exception {
+    void lockedDirectoryCannotBeOpenedAgainUntilClosed() throws Exception {
         try (BackupDirectory first = open()) {
             assertThat(first.backupOf("APP", "foo").exists()).isFalse();
             assertThatThrownBy(this::open).isInstanceOf(BackupException.class).hasMessageContaining(home.toString());
@@ -93,7 +93,7 @@ class BackupDirectoryTest {
     }
 
     @Test
-    void noNameLeadsOutOfTheDirectory() throws Exception {
+    void noAccountOrStreamNameEscapesTheDirectory() throws Exception {
         try (BackupDirectory directory = open()) {
             for (String name : new String[] {"..", ".", "../../etc", "a/b", "/etc", "", "\u0000", ".partial", "ü"}) {
                 Path inside = home.relativize(
@@ -109,7 +109,7 @@ class BackupDirectoryTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void whatStreamsHoldIsItsOwnersOnly() throws Exception {
+    void backupDirectoriesAreAccessibleOnlyToTheirOwner() throws Exception {
         try (BackupDirectory directory = open()) {
             write(directory.createStaging("APP", "foo"), "new");
             directory.publish("APP", "foo");
@@ -121,7 +121,7 @@ class BackupDirectoryTest {
     }
 
     @Test
-    void aFileIsNoDirectory() throws IOException {
+    void fileOrInvalidPathCannotBeOpenedAsBackupDirectory() throws IOException {
         Path file = Files.writeString(home.resolve("file"), "");
 
         assertThatThrownBy(() -> BackupDirectory.open(file.toString()))
@@ -138,7 +138,7 @@ class BackupDirectoryTest {
         Files.writeString(directory.resolve("backup.json"), text);
     }
 
-    private static java.util.List<String> names(Path directory) throws IOException {
+    private static List<String> names(Path directory) throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             return all.map(p -> p.getFileName().toString()).sorted().toList();
         }

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups that are found below a directory, whoever made them. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class BackupSearchTest {
     private static final Instant TAKEN = Instant.parse("2026-01-02T03:04:05Z");
@@ -26,7 +25,7 @@ class BackupSearchTest {
     private Path home = Path.of("");
 
     @Test
-    void aBackupOfThisProgramIsKnownByItsManifest() throws Exception {
+    void backupWithManifestIsIdentifiedByIt() throws Exception {
         writeBackup("monday", "a b", "foo");
 
         assertThat(BackupSearch.below(home.toString())).singleElement().satisfies(found -> {
@@ -38,9 +37,9 @@ class BackupSearchTest {
         });
     }
 
-    /** It writes down neither the account nor the time. */
+    /** The nats CLI records neither the account nor the time. */
     @Test
-    void aBackupOfTheNatsCliIsKnownByItsPlace() throws Exception {
+    void natsCliBackupIsIdentifiedByParentDirectoryAndFileTime() throws Exception {
         Path file = writeCliBackup("APP/foo");
         Files.setLastModifiedTime(file, FileTime.from(TAKEN));
 
@@ -53,7 +52,7 @@ class BackupSearchTest {
     }
 
     @Test
-    void theDirectoryThatIsSearchedNamesNoAccount() throws Exception {
+    void backupAtTheSearchRootHasNoAccount() throws Exception {
         writeCliBackup("APP/foo");
 
         assertThat(BackupSearch.below(home.resolve("APP/foo").toString()))
@@ -63,7 +62,7 @@ class BackupSearchTest {
     }
 
     @Test
-    void allAreFoundInTheOrderOfTheirPaths() throws Exception {
+    void backupsAreFoundInPathOrder() throws Exception {
         writeCliBackup("b/APP/foo");
         writeCliBackup("a/APP/foo");
         writeBackup("c", "APP", "bar");
@@ -74,14 +73,14 @@ class BackupSearchTest {
     }
 
     @Test
-    void whatIsNotWholeYetIsNoBackup() throws Exception {
+    void unfinishedBackupIsNotFound() throws Exception {
         writeCliBackup(".partial/APP/foo/fresh");
 
         assertThat(BackupSearch.below(home.toString())).isEmpty();
     }
 
     @Test
-    void oneThatCannotBeReadIsFoundWithItsFault() throws Exception {
+    void backupWithDamagedManifestIsFoundWithItsProblem() throws Exception {
         writeCliBackup("APP/foo");
         Files.writeString(home.resolve("APP/foo/stretchc.json"), "{}");
 
@@ -90,9 +89,9 @@ class BackupSearchTest {
                 .satisfies(f -> assertThat(f.fault()).contains("stretchc.json"));
     }
 
-    /** A link could lead round in a circle, or to somebody else's files. */
+    /** A link could form a cycle, or lead to another user's files. */
     @Test
-    void linksAreNotFollowed() throws Exception {
+    void symbolicLinksAreNotFollowed() throws Exception {
         writeCliBackup("a/APP/foo");
         Files.createSymbolicLink(home.resolve("a/circle"), home.resolve("a"));
 
@@ -100,13 +99,13 @@ class BackupSearchTest {
     }
 
     @Test
-    void whatIsNoDirectoryIsTold() {
+    void searchOfAMissingOrInvalidDirectoryFails() {
         for (String name : new String[] {home.resolve("missing").toString(), "\u0000"}) {
             assertThatThrownBy(() -> BackupSearch.below(name)).isInstanceOf(BackupException.class);
         }
     }
 
-    /** The files of the CLI; its configuration. */
+    /** Writes a backup as the nats CLI does, and returns its {@code backup.json}. */
     private Path writeCliBackup(String path) throws IOException {
         Path directory = Files.createDirectories(home.resolve(path));
         Files.write(directory.resolve("stream.arc.s2"), FakeAccounts.ARCHIVE);

@@ -13,24 +13,27 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 
-/** Account {@code APP} with one stream {@code foo} of 40 messages, and an archive of it that nats-server 2.15.1 made. */
+/**
+ * Fakes the account {@code APP} with one stream {@code foo} of 40 messages. Its archive was written by nats-server
+ * 2.15.1.
+ */
 public final class FakeAccounts implements Accounts {
     static final byte[] ARCHIVE = archive();
 
-    /** As {@code STREAM.SNAPSHOT} answers. */
+    /** The response to {@code STREAM.SNAPSHOT}. */
     static final String SNAPSHOT = "{\"config\":{\"name\":\"foo\",\"num_replicas\":3},"
             + "\"state\":{\"messages\":40,\"bytes\":4000,\"first_seq\":1,\"last_seq\":40}}";
 
-    /** What goes wrong with the next transfers, one each. */
+    /** The exceptions that the next transfers throw, one each. */
     final Queue<Exception> failures = new ArrayDeque<>();
 
-    /** What {@code STREAM.RESTORE} is told, and answers. */
+    /** The {@code STREAM.RESTORE} requests so far. */
     final List<String> requests = new ArrayList<>();
 
     final ByteArrayOutputStream restored = new ByteArrayOutputStream();
     String restoreAnswer = "{}";
 
-    /** What {@code STREAM.INFO} says; nothing when nobody leads. */
+    /** The response to {@code STREAM.INFO}; empty to let the request time out. */
     String info = info(40);
 
     byte[] archive = ARCHIVE;

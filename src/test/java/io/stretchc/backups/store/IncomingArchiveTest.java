@@ -20,11 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Archives that arrive in pieces: checked to their end meanwhile, and held against what is on disk. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 final class IncomingArchiveTest {
     @Test
-    void whatComesInPiecesIsCheckedHashedAndOnDisk(@TempDir Path home) throws Exception {
+    void archiveInChunksOfAnySizeIsVerifiedHashedAndWritten(@TempDir Path home) throws Exception {
         byte[] archive = readFixture();
         for (int chunkBytes : new int[] {1, 7, 100, archive.length}) {
             Path path = home.resolve("arriving-" + chunkBytes);
@@ -44,9 +43,9 @@ final class IncomingArchiveTest {
         }
     }
 
-    /** The one who receives is not held up by what is found early, and is told of it at the end. */
+    /** Damage that is found early must not block the receiving thread. */
     @Test
-    void whatIsDamagedIsToldAtTheEnd(@TempDir Path home) throws Exception {
+    void damagedArchiveFailsOnlyWhenFinished(@TempDir Path home) throws Exception {
         byte[] changed = readFixture();
         changed[12] ^= 4;
         try (var incoming = new IncomingArchive(home.resolve("changed"), 2, bytes -> {})) {
@@ -64,7 +63,7 @@ final class IncomingArchiveTest {
     }
 
     @Test
-    void aFileThatDoesNotHoldWhatCameIsNoBackup(@TempDir Path home) throws Exception {
+    void fileThatDiffersFromTheReceivedBytesIsRejected(@TempDir Path home) throws Exception {
         byte[] archive = readFixture();
         Path path = home.resolve("arriving");
         try (var incoming = new IncomingArchive(path, 2, bytes -> {})) {

@@ -19,19 +19,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A backup on disk that somebody cut, changed, mixed with another or replaced: it is not used, and the reason is told. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class StoredBackupTest {
     @TempDir
     private Path home = Path.of("");
 
-    private StoredBackup backup = new StoredBackup(home);
+    private StoredBackup createBackup = new StoredBackup(home);
     private Path file = Path.of("");
     private Path archive = Path.of("");
     private Path manifest = Path.of("");
 
     @BeforeEach
-    void backup() throws Exception {
+    void createBackup() throws Exception {
         try (var directory = BackupDirectory.open(home.toString())) {
             var target = new StreamBackups.Target("APP", "foo", "STRETCH", new ServerVersion(2, 15, 1), List.of());
             var settings = new StreamBackups.Settings(100, 1000, Duration.ofSeconds(1));
@@ -42,32 +41,32 @@ class StoredBackupTest {
                             settings)
                     .take(target, more -> {});
         }
-        backup = new StoredBackup(home.resolve("APP/foo"));
-        file = backup.directory().resolve(StoredBackup.FILE);
-        archive = backup.directory().resolve("stream.arc.s2");
-        manifest = backup.directory().resolve(StoredBackup.MANIFEST);
+        createBackup = new StoredBackup(home.resolve("APP/foo"));
+        file = createBackup.directory().resolve(StoredBackup.FILE);
+        archive = createBackup.directory().resolve("stream.arc.s2");
+        manifest = createBackup.directory().resolve(StoredBackup.MANIFEST);
     }
 
     @Test
-    void aWholeBackupIsRead() throws Exception {
-        StoredBackup.Whole verified = backup.check();
+    void intactBackupIsVerified() throws Exception {
+        StoredBackup.Whole verified = createBackup.check();
 
-        assertThat(backup.exists()).isTrue();
+        assertThat(createBackup.exists()).isTrue();
         assertThat(verified.contents().messages()).isEqualTo(40);
         assertThat(verified.sha256()).isEqualTo(FileHash.of(archive));
-        assertThat(backup.isIntact(verified.manifest().orElseThrow())).isTrue();
+        assertThat(createBackup.isIntact(verified.manifest().orElseThrow())).isTrue();
     }
 
     /** The nats CLI writes no manifest. */
     @Test
-    void aBackupOfAnotherProgramIsReadToo() throws Exception {
+    void backupWithoutManifestIsVerified() throws Exception {
         Files.delete(manifest);
 
-        assertThat(backup.check().manifest()).isEmpty();
+        assertThat(createBackup.check().manifest()).isEmpty();
     }
 
     @Test
-    void anArchiveThatIsCutOffIsNotUsed() throws Exception {
+    void truncatedArchiveIsRejectedWithOrWithoutManifest() throws Exception {
         Files.write(archive, Arrays.copyOf(FakeAccounts.ARCHIVE, 200));
 
         assertRejected("stream.arc.s2", "200 bytes");
@@ -76,7 +75,7 @@ class StoredBackupTest {
     }
 
     @Test
-    void aChangedByteIsNoticed() throws Exception {
+    void modifiedArchiveIsRejectedByChecksum() throws Exception {
         byte[] changed = FakeAccounts.ARCHIVE.clone();
         changed[changed.length / 2] ^= 1;
         Files.write(archive, changed);
@@ -85,14 +84,14 @@ class StoredBackupTest {
     }
 
     @Test
-    void aChangedConfigurationIsNoticed() throws Exception {
+    void modifiedConfigurationIsRejectedByChecksum() throws Exception {
         Files.writeString(file, Files.readString(file).replace("\"num_replicas\": 3", "\"num_replicas\": 1"));
 
         assertRejected("backup.json", "SHA-256");
     }
 
     @Test
-    void aFileThatIsMissingIsNamed() throws Exception {
+    void missingFileIsNamedInTheError() throws Exception {
         Files.move(archive, home.resolve("archive"));
         assertRejected("stream.arc.s2");
         Files.move(home.resolve("archive"), archive);
@@ -102,21 +101,21 @@ class StoredBackupTest {
     }
 
     @Test
-    void ofTwoArchivesOneMustBeAnothers() throws Exception {
-        Files.write(backup.directory().resolve("stream.tar.s2"), FakeAccounts.ARCHIVE);
+    void backupWithTwoArchivesIsRejected() throws Exception {
+        Files.write(createBackup.directory().resolve("stream.tar.s2"), FakeAccounts.ARCHIVE);
 
         assertRejected("two archives");
     }
 
     @Test
-    void aManifestThatWasEditedIsNotReliedOn() throws Exception {
+    void editedManifestIsRejected() throws Exception {
         Files.writeString(manifest, Files.readString(manifest).replace("\"messages\" : 40", "\"messages\" : 41"));
 
         assertRejected("stretchc.json");
     }
 
     @Test
-    void anArchiveOfFewerMessagesThanTheStreamHadIsNotUsed() throws Exception {
+    void archiveWithFewerMessagesThanTheStreamIsRejected() throws Exception {
         Files.delete(manifest);
         Files.writeString(
                 file,
@@ -128,7 +127,7 @@ class StoredBackupTest {
     }
 
     @Test
-    void whatIsNoBackupFileIsTold() throws Exception {
+    void malformedBackupJsonIsRejected() throws Exception {
         Files.delete(manifest);
         for (String text : new String[] {"", "[]", "{\"config\":{}}", "{\"config\":{\"name\":\"foo\"}}"}) {
             Files.writeString(file, text);
@@ -138,7 +137,7 @@ class StoredBackupTest {
 
     /** A link could lead to any file of the machine. */
     @Test
-    void aLinkIsNoArchive() throws Exception {
+    void symbolicLinkIsNotAcceptedAsArchive() throws Exception {
         Files.move(archive, home.resolve("archive"));
         Files.createSymbolicLink(archive, home.resolve("archive"));
         Files.delete(manifest);
@@ -147,15 +146,15 @@ class StoredBackupTest {
     }
 
     @Test
-    void anEmptyDirectoryIsNone() throws IOException {
+    void emptyDirectoryIsNotABackup() throws IOException {
         assertThat(new StoredBackup(Files.createDirectories(home.resolve("empty"))).exists())
                 .isFalse();
     }
 
     private void assertRejected(String... fragments) {
-        assertThatThrownBy(backup::check)
+        assertThatThrownBy(createBackup::check)
                 .isInstanceOf(BackupException.class)
-                .hasMessageContaining(backup.directory().toString())
+                .hasMessageContaining(createBackup.directory().toString())
                 .message()
                 .contains(fragments);
     }

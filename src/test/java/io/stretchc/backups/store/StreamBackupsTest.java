@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.language.topology.ServerVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups as they are taken into a directory and given back, whatever happens on the way. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class StreamBackupsTest {
     private static final StreamBackups.Target TARGET =
@@ -36,7 +37,7 @@ class StreamBackupsTest {
     private Path home = Path.of("");
 
     @Test
-    void aBackupIsTheFilesOfTheNatsCliAndAManifest() throws Exception {
+    void backupConsistsOfTheNatsCliFilesAndAManifest() throws Exception {
         Outcome outcome = backUp();
 
         assertThat(outcome).isInstanceOf(Outcome.Made.class);
@@ -50,7 +51,7 @@ class StreamBackupsTest {
     }
 
     @Test
-    void aStreamThatDidNotChangeIsNotTakenAgain() throws Exception {
+    void unchangedStreamIsNotBackedUpAgain() throws Exception {
         backUp();
 
         assertThat(backUp()).isInstanceOf(Outcome.Unchanged.class);
@@ -58,7 +59,7 @@ class StreamBackupsTest {
     }
 
     @Test
-    void aStreamThatChangedIs() throws Exception {
+    void changedStreamIsBackedUpAgain() throws Exception {
         backUp();
         accounts.info = FakeAccounts.info(41);
 
@@ -67,7 +68,7 @@ class StreamBackupsTest {
     }
 
     @Test
-    void aBackupThatIsDamagedIsMadeAnew() throws Exception {
+    void damagedBackupIsReplaced() throws Exception {
         backUp();
         Path archive = stored().check().archive();
         byte[] changed = FakeAccounts.ARCHIVE.clone();
@@ -78,9 +79,9 @@ class StreamBackupsTest {
         assertThat(archive).hasBinaryContent(FakeAccounts.ARCHIVE);
     }
 
-    /** As without a meta leader: the archive is made, but nothing tells later whether the stream changed. */
+    /** Without a meta leader the archive can be written, but there is no fingerprint to compare later. */
     @Test
-    void aStreamThatNobodyDescribesIsTakenEveryTime() throws Exception {
+    void streamWithoutInfoIsBackedUpEveryTime() throws Exception {
         accounts.info = "";
 
         assertThat(backUp()).isInstanceOf(Outcome.Made.class);
@@ -89,52 +90,52 @@ class StreamBackupsTest {
     }
 
     @Test
-    void whatPassesIsTriedThreeTimes() throws Exception {
-        accounts.failures.addAll(Collections.nCopies(2, new TransferException(true, "it stopped")));
+    void backupSucceedsAfterTwoRetryableFailures() throws Exception {
+        accounts.failures.addAll(Collections.nCopies(2, TransferException.retryable("it stopped")));
         assertThat(backUp()).isInstanceOf(Outcome.Made.class);
         assertThat(accounts.snapshots).isEqualTo(3);
     }
 
     @Test
-    void theFourthTryIsNotMade() throws Exception {
-        accounts.failures.addAll(Collections.nCopies(3, new TransferException(true, "it stopped")));
+    void backupFailsAfterThreeRetryableFailures() throws Exception {
+        accounts.failures.addAll(Collections.nCopies(3, TransferException.retryable("it stopped")));
 
         assertThat(backUp()).isEqualTo(new Outcome.Failed("it stopped"));
         assertThat(accounts.snapshots).isEqualTo(3);
     }
 
     @Test
-    void whatDoesNotPassIsNotTriedAgain() throws Exception {
-        accounts.failures.add(new TransferException(false, "400/10052 storage exceeded"));
+    void permanentFailureIsNotRetried() throws Exception {
+        accounts.failures.add(TransferException.permanent("400/10052 storage exceeded"));
 
         assertThat(backUp()).isEqualTo(new Outcome.Failed("400/10052 storage exceeded"));
         assertThat(accounts.snapshots).isEqualTo(1);
     }
 
     @Test
-    void aFailureLeavesTheFormerBackup() throws Exception {
+    void failedBackupKeepsThePreviousOne() throws Exception {
         backUp();
         StoredBackup.Whole previous = stored().check();
         accounts.info = FakeAccounts.info(41);
-        accounts.archive = java.util.Arrays.copyOf(FakeAccounts.ARCHIVE, 200);
+        accounts.archive = Arrays.copyOf(FakeAccounts.ARCHIVE, 200);
 
         assertThat(backUp()).isInstanceOf(Outcome.Failed.class);
         assertThat(stored().check()).isEqualTo(previous);
     }
 
     @Test
-    void aDiskThatIsFullEndsTheBackup() {
+    void writeErrorAbortsTheBackup() {
         accounts.failures.add(new IOException("no space left on device"));
 
         assertThatThrownBy(this::backUp).isInstanceOf(BackupException.class);
     }
 
     @Test
-    void itIsRestoredByteForByte() throws Exception {
+    void restoreSendsTheExactArchiveWithOverriddenPlacement() throws Exception {
         backUp();
         var progress = new AtomicLong();
 
-        stored().check().restore(accounts.transfer("APP"), java.util.List.of("dc:2"), 1, progress::addAndGet);
+        stored().check().restore(accounts.transfer("APP"), List.of("dc:2"), 1, progress::addAndGet);
 
         assertThat(accounts.restored.toByteArray()).isEqualTo(FakeAccounts.ARCHIVE);
         assertThat(progress).hasValue(FakeAccounts.ARCHIVE.length);
@@ -145,13 +146,16 @@ class StreamBackupsTest {
     }
 
     @Test
-    void aRestoreThatTheServerRefusesIsAFault() throws Exception {
+    void restoreRejectedByTheServerFailsWithItsError() throws Exception {
         backUp();
         accounts.restoreAnswer =
                 "{\"error\":{\"code\":500,\"err_code\":10062,\"description\":\"could not be restored\"}}";
 
-        assertThatThrownBy(() -> stored().check().restore(accounts.transfer("APP"), java.util.List.of(), 0, n -> {}))
-                .isInstanceOf(TransferException.class)
+        assertThatThrownBy(() -> stored().check().restore(accounts.transfer("APP"), List.of(), 0, n -> {}))
+                .isInstanceOfSatisfying(
+                        TransferException.class,
+                        failure -> assertThat(failure.error())
+                                .contains(new JetStreamApiError(500, 10062, "could not be restored")))
                 .hasMessage("500/10062 could not be restored");
     }
 
@@ -165,7 +169,7 @@ class StreamBackupsTest {
         return new StoredBackup(home.resolve("APP/foo"));
     }
 
-    private static java.util.List<String> files(Path directory) throws IOException {
+    private static List<String> files(Path directory) throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             return all.map(p -> p.getFileName().toString()).sorted().toList();
         }
