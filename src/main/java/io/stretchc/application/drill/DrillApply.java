@@ -1,9 +1,9 @@
 package io.stretchc.application.drill;
 
+import io.stretchc.application.drill.DrillShell.CommandResult;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.codec.JournalCodec;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.journal.Entry;
@@ -22,40 +22,52 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * {@code apply} in a process of its own. To prove that an interruption changes nothing, the drill can kill it right after each new {@code call} and {@code done} in its journal and start it again, until it ends by itself.
+ * Runs {@code apply} for one plan in a separate process. To prove that an interruption is harmless, a {@link Supervisor}
+ * can kill the process, which is then started again until it exits by itself.
  */
 final class DrillApply {
     private static final int MAX_KILLS = 400;
-    private static final long TIMEOUT_MINUTES = 20;
     private static final int MAX_PLAN_BYTES = 64 * 1024 * 1024;
+    private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(20);
+    private static final Duration JOURNAL_POLL_INTERVAL = Duration.ofMillis(5);
+
+    static final Supervisor NEVER_KILL = (process, apply) -> false;
 
     private final DrillShell shell;
     private final Path planFile;
-    final Plan plan;
+    private final Plan plan;
     private final List<String> arguments;
     private final Supervisor supervisor;
     private final Path log;
     private int kills;
     private int runs;
 
-    /** What a drill does to a run of {@code apply}. */
+    /** Watches a running {@code apply}, and may disturb it. */
     interface Supervisor {
-        /** Watches a run until it ends by itself or is killed; returns whether it was killed. */
+        /** Blocks until there is nothing left to do to this process. Returns whether it killed the process. */
         boolean killIfDue(Process process, DrillApply apply) throws DrillException;
     }
 
-    /** Watches nothing. */
-    static final Supervisor NEVER_KILL = (process, apply) -> false;
+    /** Whether the drill creates a new plan if {@code apply} refuses this one. */
+    enum OnRefusal {
+        REPLAN,
+        FAIL
+    }
 
-    /** Kills each run at the first journal line at which none was killed before. */
+    /** The start or the completion of a step, as the journal records it. */
+    private record JournalEvent(
+            Class<? extends Entry> type, @Nullable StepId step) {}
+
+    /** Returns a supervisor that kills {@code apply} once after the start and once after the end of every step. */
     static Supervisor killAtEveryStep() {
-        var eventsSeen = new HashSet<Object>();
+        var eventsSeen = new HashSet<JournalEvent>();
         return (process, apply) -> apply.killAtNextJournalEvent(process, eventsSeen);
     }
 
-    /** Carries out a plan that was just written, as somebody who read it and knows what was lost. */
+    /** Prepares to apply a plan with the approval and the attestation that an operator would give. */
     DrillApply(DrillSession session, Path planFile, Supervisor supervisor) throws DrillException {
         PlanCodec.Reading.Good reading = readPlan(planFile);
         this.shell = session.shell();
@@ -74,8 +86,8 @@ final class DrillApply {
         }
     }
 
-    private static PlanCodec.Reading.Good readPlan(Path plan) throws DrillException {
-        try (InputStream in = Files.newInputStream(plan)) {
+    private static PlanCodec.Reading.Good readPlan(Path planFile) throws DrillException {
+        try (InputStream in = Files.newInputStream(planFile)) {
             if (new PlanCodec().read(in, MAX_PLAN_BYTES) instanceof PlanCodec.Reading.Good good) {
                 return good;
             }
@@ -85,39 +97,40 @@ final class DrillApply {
         throw new DrillException("The file that was just written is not a plan, or there was nothing to do.");
     }
 
-    /** How often it was started, not counting kills. */
+    Plan plan() {
+        return plan;
+    }
+
+    /** Returns how often {@code apply} has exited by itself. */
     int runs() {
         return runs;
     }
 
-    /**
-     * Runs {@code apply} to its end, and again when it stops part-way.
-     *
-     * @param most how often it may run
-     * @param again whether a refusal is acceptable because the plan can be made again
-     */
-    DrillShell.CommandResult run(int most, boolean again) throws DrillException {
+    /** Runs {@code apply}, and resumes it if it stops part-way, up to {@code maxRuns} runs in total. */
+    CommandResult run(int maxRuns, OnRefusal onRefusal) throws DrillException {
         while (true) {
-            DrillShell.CommandResult result = run(again);
+            CommandResult result = runUntilExit(onRefusal);
             runs++;
-            if (result.exitCode() != ExitCode.STOPPED.number() || runs == most) {
+            if (!result.hasExitCode(ExitCode.STOPPED) || runs == maxRuns) {
                 return result;
             }
             shell.report("apply stopped part-way; running it again: " + result.summary());
         }
     }
 
-    private DrillShell.CommandResult run(boolean again) throws DrillException {
-        shell.report("$ " + DrillShell.formatCommand(arguments));
+    /** Starts {@code apply} again after each kill, until it exits by itself. */
+    private CommandResult runUntilExit(OnRefusal onRefusal) throws DrillException {
+        shell.reportCommand(DrillShell.formatCommand(arguments));
         long startNanos = System.nanoTime();
         while (true) {
             Process process = shell.startProcess(log, List.of(), arguments);
             shell.showProgress(this::readLog, arguments);
             if (kills == MAX_KILLS || !supervisor.killIfDue(process, this)) {
-                int exitCode = DrillShell.awaitExit(process, "apply", TIMEOUT_MINUTES);
-                var result = new DrillShell.CommandResult(arguments, exitCode, readLog(), "");
-                boolean fine = exitCode == 0 || (again && exitCode == ExitCode.REFUSED.number());
-                shell.recordStage("apply " + plan.scenario().word(), result, fine, startNanos);
+                int exitCode = DrillShell.awaitExit(process, "apply", EXIT_TIMEOUT);
+                var result = new CommandResult(arguments, exitCode, readLog(), "");
+                boolean asExpected =
+                        result.isSuccess() || (onRefusal == OnRefusal.REPLAN && result.hasExitCode(ExitCode.REFUSED));
+                shell.recordStage("apply " + plan.scenario().word(), result, asExpected, startNanos);
                 return result;
             }
             kills++;
@@ -125,80 +138,77 @@ final class DrillApply {
         }
     }
 
-    /** What its journal says so far. */
+    /** Reads the entries that {@code apply} has written to its journal so far. */
     List<Entry> journal() {
-        try (InputStream in =
-                Files.newInputStream(planFile.resolveSibling(planFile.getFileName() + ".journal.jsonl"))) {
+        Path journalFile = planFile.resolveSibling(planFile.getFileName() + ".journal.jsonl");
+        try (InputStream in = Files.newInputStream(journalFile)) {
             return new JournalCodec().read(in) instanceof JournalCodec.Reading.Good good ? good.entries() : List.of();
         } catch (IOException e) {
             return List.of(); // not written yet
         }
     }
 
-    /** When a step was done; empty if it was not. */
     Optional<Instant> completionTime(StepId step) {
         return journal().stream()
-                .filter(e -> e instanceof Entry.Done && step.equals(e.step()))
+                .filter(entry -> entry instanceof Entry.Done && step.equals(entry.step()))
                 .map(Entry::at)
                 .findFirst();
     }
 
-    /** The run as its journal shows it, after so many tries. */
-    AppliedPlan summarize(int tries) {
-        return summarize(journal(), plan.scenario().word(), kills, tries);
+    AppliedPlan summarize(int attempts) {
+        return summarize(journal(), plan.scenario().word(), kills, attempts);
     }
 
     /**
-     * Reads how long steps took. One that several runs executed counts once, with the time of all of them. The time that the
-     * last run added says nothing about others that were killed.
+     * Computes the duration of each step from a journal. A step that several runs executed appears once, with the sum of
+     * their times. After a kill the overhead of stretchc is unknown, because only the last run reports its own.
      */
-    static AppliedPlan summarize(List<Entry> journal, String scenario, int kills, int tries) {
+    static AppliedPlan summarize(List<Entry> journal, String scenario, int kills, int attempts) {
         var steps = new LinkedHashMap<StepId, AppliedPlan.StepTime>();
-        long addedMillis = -1;
+        long addedMillis = AppliedPlan.UNKNOWN;
         for (Entry entry : journal) {
             if (entry instanceof Entry.Done done) {
-                var step = new AppliedPlan.StepTime(done.step().text(), done.millis(), JsonResult.word(done.how()));
-                steps.merge(
-                        done.step(),
-                        step,
-                        (x, y) -> new AppliedPlan.StepTime(x.step(), x.millis() + y.millis(), x.completion()));
-            } else if (entry instanceof Entry.Finished finished) {
+                var time = new AppliedPlan.StepTime(done.step().text(), done.millis(), done.how());
+                steps.merge(done.step(), time, (earlier, later) -> earlier.plusMillis(later.millis()));
+            } else if (entry instanceof Entry.Finished finished && kills == 0) {
                 addedMillis = finished.addedMillis();
             }
         }
-        long millis = journal.isEmpty()
-                ? 0
-                : Duration.between(
-                                journal.get(0).at(),
-                                journal.get(journal.size() - 1).at())
-                        .toMillis();
         return new AppliedPlan(
-                scenario, millis, kills == 0 ? addedMillis : -1, kills, tries, List.copyOf(steps.values()));
+                scenario, durationOf(journal).toMillis(), addedMillis, kills, attempts, List.copyOf(steps.values()));
     }
 
-    /** Kills the process at the first call or result at which it was not killed before; returns whether it did. */
-    private boolean killAtNextJournalEvent(Process process, Set<Object> eventsSeen) throws DrillException {
+    private static Duration durationOf(List<Entry> journal) {
+        if (journal.isEmpty()) {
+            return Duration.ZERO;
+        }
+        return Duration.between(
+                journal.get(0).at(), journal.get(journal.size() - 1).at());
+    }
+
+    /** Kills the process as soon as the journal has a new event. Returns false if the process exits first. */
+    private boolean killAtNextJournalEvent(Process process, Set<JournalEvent> eventsSeen) throws DrillException {
         while (process.isAlive()) {
             if (!eventsSeen.containsAll(journalEvents())) {
                 kill(process);
                 eventsSeen.addAll(journalEvents());
                 return true;
             }
-            DrillShell.pause(5);
+            DrillShell.pause(JOURNAL_POLL_INTERVAL);
         }
         return false;
     }
 
-    private List<List<Object>> journalEvents() {
+    private List<JournalEvent> journalEvents() {
         return journal().stream()
-                .filter(e -> e instanceof Entry.Call || e instanceof Entry.Done)
-                .map(e -> List.<Object>of(e.getClass(), String.valueOf(e.step())))
+                .filter(entry -> entry instanceof Entry.Call || entry instanceof Entry.Done)
+                .map(entry -> new JournalEvent(entry.getClass(), entry.step()))
                 .toList();
     }
 
     static void kill(Process process) throws DrillException {
         process.destroyForcibly();
-        DrillShell.awaitExit(process, "apply", TIMEOUT_MINUTES);
+        DrillShell.awaitExit(process, "apply", EXIT_TIMEOUT);
     }
 
     private String readLog() {

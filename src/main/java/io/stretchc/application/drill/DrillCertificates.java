@@ -16,20 +16,20 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Certificates for all servers on 127.0.0.1 that live as long as a drill. Each signs itself, and so is that of a
- * certification authority (CA) of its own. They are made by the keytool of the Java runtime.
+ * Generates certificates for 127.0.0.1 with the JDK's keytool. Each is self-signed, and so acts as its own
+ * certification authority (CA).
  */
 record DrillCertificates(Path directory) {
     private static final Duration KEYTOOL_TIMEOUT = Duration.ofMinutes(1);
     private static final String PASSWORD = "only-for-this-drill";
 
-    /** It is valid for much longer than a drill, since `verify` warns of certificates that end within 7 days. */
+    /** The validity is 30 days, because {@code verify} warns of certificates that expire within 7 days. */
     private static final String KEYTOOL_ARGUMENTS =
             "-genkeypair -alias drill -keyalg EC -groupname secp256r1 -validity 30"
                     + " -dname CN=127.0.0.1 -ext san=ip:127.0.0.1 -storetype PKCS12 -storepass " + PASSWORD
                     + " -keystore";
 
-    /** Makes these certificates, and a file that contains all of them. */
+    /** Generates a certificate and a key for each name, and the {@link #bundle}. */
     void generate(String... names) throws DrillException {
         try {
             Files.createDirectories(directory, OwnerOnly.directory());
@@ -52,14 +52,14 @@ record DrillCertificates(Path directory) {
         return directory.resolve(name + ".key");
     }
 
-    /** All certificates, in one file. */
+    /** Returns the file that contains all certificates. */
     Path bundle() {
         return directory.resolve("all.crt");
     }
 
     private void generateOne(String name) throws IOException, GeneralSecurityException, DrillException {
         Path keyStoreFile = directory.resolve(name + ".p12");
-        Files.deleteIfExists(keyStoreFile); // of a drill that was killed
+        Files.deleteIfExists(keyStoreFile); // A drill that was killed may have left it.
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
         command.addAll(List.of(KEYTOOL_ARGUMENTS.split(" ", -1)));

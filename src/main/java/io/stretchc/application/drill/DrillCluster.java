@@ -2,6 +2,7 @@ package io.stretchc.application.drill;
 
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.Expected;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
@@ -15,31 +16,46 @@ import io.stretchc.nats.Logins;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a drill asks of the cluster itself, as a person would by hand, until the cluster shows it. */
+/** Sends JetStream API requests to the lab's cluster directly, as an operator would with the {@code nats} CLI. */
 record DrillCluster(DrillSession session, Logins credentials) {
-    /** Short waits, since servers on loopback answer at once. */
+    /** Servers on the loopback interface respond at once, so an observation need not wait long. */
     private static final Timeouts LOOPBACK_TIMEOUTS = new Timeouts(
             Duration.ofMillis(250), Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(5), 4);
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
-    private static final int LEADER_MOVE_TIMEOUT_SECONDS = 60;
-    private static final long LEADER_MOVE_POLL_MILLIS = 700;
+    private static final Duration LEADER_MOVE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration LEADER_MOVE_POLL_INTERVAL = Duration.ofMillis(700);
+    private static final String META_STEP_DOWN = "META.LEADER.STEPDOWN";
 
-    /** The login to the account of the load's streams, if there is one. */
+    /** Returns the credentials for the account of the load's streams; null if the topology has no such account. */
     @Nullable
     Login loadAccountCredentials() {
         return credentials.accounts().get(session.target().account().orElse(""));
     }
 
-    /** Asks for something as another client would, whatever the answer is; empty without one. */
-    String request(String api, String payload) {
-        return request(api.startsWith("META.") ? credentials.system() : loadAccountCredentials(), api, payload);
+    /**
+     * Sends one request in the account of the load's streams.
+     *
+     * @param api the subject without the prefix {@code $JS.API.}
+     */
+    Reply request(String api, String payload) {
+        return request(loadAccountCredentials(), api, payload);
     }
 
-    /** Observes the cluster once. */
+    /** Asks the meta leader to step down in favour of any server. */
+    void stepDownMetaLeader() {
+        request(credentials.system(), META_STEP_DOWN, "");
+    }
+
+    /** Asks the leader of a stream in the load's account to remove a peer. */
+    void removeStreamPeer(String stream, String peer) {
+        request("STREAM.PEER.REMOVE." + stream, peerRequest(peer));
+    }
+
     ClusterSnapshot observe() throws QueryFault {
         try (var live = LiveCluster.connect(session.console().clock(), credentials)) {
             return live.observe(Expected.NOTHING, LOOPBACK_TIMEOUTS);
@@ -47,121 +63,130 @@ record DrillCluster(DrillSession session, Logins credentials) {
     }
 
     /**
-     * Moves all leaders that have a healthy replica in the site into the site; returns which are still elsewhere. From 2.11
-     * on, a leader can be told which server is to take over; up to 2.10, it steps down until the right server leads.
+     * Moves the meta leader, and the leader of every stream with a current replica there, into the target site. From 2.11
+     * on, a leader can be told its successor; up to 2.10, it is made to step down until the right server is elected.
+     *
+     * @return a description of the leaders that are still elsewhere; empty if there are none
      */
     String moveLeadersIntoSite() throws DrillException {
-        return DrillShell.poll(LEADER_MOVE_TIMEOUT_SECONDS, LEADER_MOVE_POLL_MILLIS, () -> {
+        return DrillShell.poll(LEADER_MOVE_TIMEOUT, LEADER_MOVE_POLL_INTERVAL, () -> {
             ClusterSnapshot snapshot = observe();
+            // The meta leader moves first, because an observation is incomplete during its election.
             if (!isInTargetSite(snapshot.meta().now().leader())) {
-                ServerName first = session.target().servers().get(0);
-                stepDown(credentials.system(), "META.LEADER.STEPDOWN", first);
-                return "the meta leader"; // moving a stream's leader needs no meta leader, but an observation does
+                stepDown(
+                        credentials.system(),
+                        META_STEP_DOWN,
+                        session.target().servers().get(0));
+                return "the meta leader";
             }
             var elsewhere = new ArrayList<String>();
             for (StreamState stream : snapshot.streams()) {
                 Optional<ServerName> successor = stream.members().stream()
-                        .filter(m -> m.keepsUp() && isInTargetSite(m.name()))
+                        .filter(member -> member.keepsUp() && isInTargetSite(member.name()))
                         .map(Member::name)
                         .findFirst();
                 if (successor.isPresent() && !isInTargetSite(stream.now().leader())) {
                     elsewhere.add("the leader of " + stream.name());
-                    Login account = credentials.accounts().get(stream.account());
-                    stepDown(account, "STREAM.LEADER.STEPDOWN." + stream.name(), successor.get());
+                    stepDown(credentialsFor(stream), "STREAM.LEADER.STEPDOWN." + stream.name(), successor.get());
                 }
             }
             return String.join(", ", elsewhere);
         });
     }
 
-    private void stepDown(@Nullable Login credentials, String api, ServerName successor) {
-        boolean canNameSuccessor = ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(session.version());
-        request(credentials, api, canNameSuccessor ? "{\"placement\":{\"preferred\":\"" + successor + "\"}}" : "");
-    }
-
-    private static String request(@Nullable Login credentials, String api, String payload) {
-        if (credentials != null) {
-            try (ClusterQuery query = JnatsQuery.connect(credentials)) {
-                if (query.ask("$JS.API." + api, payload, REQUEST_TIMEOUT) instanceof ClusterQuery.Reply.Answer answer) {
-                    return answer.text();
-                }
-            } catch (QueryFault e) {
-                // as for any client while there is no quorum
-            }
-        }
-        return "";
-    }
-
-    private boolean isInTargetSite(@Nullable ServerName leader) {
-        return leader != null && session.target().servers().contains(leader);
-    }
-
-    /** Waits until no server of the site answers, and no answering server names one of them as meta leader. */
+    /** Waits until all servers of the target site are unreachable, and none is reported as meta leader any more. */
     void awaitLoss() throws DrillException {
         DrillShell.await(() -> {
             ClusterSnapshot snapshot = observe();
-            boolean gone = session.target().servers().stream()
-                    .noneMatch(n -> snapshot.server(n).isPresent());
-            return gone && !isInTargetSite(snapshot.meta().now().leader())
-                    ? ""
-                    : "servers of the lost site answer or lead";
+            boolean anyReachable = session.target().servers().stream()
+                    .anyMatch(server -> snapshot.server(server).isPresent());
+            if (anyReachable || isInTargetSite(snapshot.meta().now().leader())) {
+                return "servers of the lost site answer or lead";
+            }
+            return "";
         });
     }
 
-    /** Removes a server from the meta group. */
+    /** Removes a server from the meta group, and waits until the meta leader no longer counts it. */
     void removeMetaPeer(ServerName server) throws DrillException {
         DrillShell.await(() -> {
             ClusterSnapshot snapshot = observe();
             if (snapshot.meta().now().leader() != null && !snapshot.meta().counts(server.peerId())) {
                 return "";
             }
-            request(credentials.system(), "SERVER.REMOVE", peerRequest(server));
+            request(credentials.system(), "SERVER.REMOVE", peerRequest(server.text()));
             return server + " is still a member of the meta group";
         });
     }
 
-    /** Waits until the meta leader lists a server as current. */
     void awaitCurrentMetaPeer(ServerName server) throws DrillException {
-        DrillShell.await(() -> observe().meta().members().stream().anyMatch(m -> server.equals(m.name()) && m.keepsUp())
-                ? ""
-                : server + " is not a current member of the meta group");
+        DrillShell.await(() -> {
+            boolean current = observe().meta().members().stream()
+                    .anyMatch(member -> server.equals(member.name()) && member.keepsUp());
+            return current ? "" : server + " is not a current member of the meta group";
+        });
     }
 
     /**
-     * Waits until every stream has a leader and all its members except this one are current: as long as a member still fetches its copy, no server can be spared.
+     * Waits until every stream has a leader and all its replicas, except those on one server, are current. While a
+     * replica is catching up, no other server may be stopped.
      */
     void awaitStreamsCurrentExcept(ServerName excluded) throws DrillException {
-        DrillShell.await(() -> observe().streams().stream()
-                        .allMatch(s -> s.now().leader() != null
-                                && s.members().stream()
-                                        .allMatch(m -> m.peer().equals(excluded.peerId()) || m.keepsUp()))
+        DrillShell.await(() -> observe().streams().stream().allMatch(stream -> isCurrentExcept(stream, excluded))
                 ? ""
                 : "some streams have no leader, or replicas on other servers than " + excluded + " are behind");
     }
 
-    /** Removes a server from every stream of which it is a member, so that the other server takes its place. */
+    private static boolean isCurrentExcept(StreamState stream, ServerName excluded) {
+        return stream.now().leader() != null
+                && stream.members().stream()
+                        .allMatch(member -> member.peer().equals(excluded.peerId()) || member.keepsUp());
+    }
+
+    /** Removes a server from all its streams, and waits until another server has taken over replicas. */
     void moveReplicas(ServerName from, ServerName to) throws DrillException {
         DrillShell.await(() -> {
-            ClusterSnapshot snapshot = observe();
-            for (StreamState stream : snapshot.streams()) {
+            List<StreamState> streams = observe().streams();
+            for (StreamState stream : streams) {
                 if (stream.on(from) && stream.now().leader() != null) {
-                    request(
-                            credentials.accounts().get(stream.account()),
-                            "STREAM.PEER.REMOVE." + stream.name(),
-                            peerRequest(from));
+                    request(credentialsFor(stream), "STREAM.PEER.REMOVE." + stream.name(), peerRequest(from.text()));
                 }
             }
-            return snapshot.streams().stream().noneMatch(s -> s.on(from))
-                            && snapshot.streams().stream().anyMatch(s -> s.on(to))
-                            && snapshot.streams().stream()
-                                    .flatMap(s -> s.members().stream())
-                                    .allMatch(Member::keepsUp)
-                    ? ""
-                    : "the streams of " + from + " are not on " + to;
+            boolean moved = streams.stream().noneMatch(stream -> stream.on(from))
+                    && streams.stream().anyMatch(stream -> stream.on(to));
+            boolean allCurrent = streams.stream()
+                    .flatMap(stream -> stream.members().stream())
+                    .allMatch(Member::keepsUp);
+            return moved && allCurrent ? "" : "the streams of " + from + " are not on " + to;
         });
     }
 
-    private static String peerRequest(ServerName server) {
-        return "{\"peer\":\"" + server + "\"}";
+    private @Nullable Login credentialsFor(StreamState stream) {
+        return credentials.accounts().get(stream.account());
+    }
+
+    private boolean isInTargetSite(@Nullable ServerName server) {
+        return server != null && session.target().servers().contains(server);
+    }
+
+    private void stepDown(@Nullable Login user, String api, ServerName successor) {
+        boolean canNameSuccessor = ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(session.version());
+        request(user, api, canNameSuccessor ? "{\"placement\":{\"preferred\":\"" + successor + "\"}}" : "");
+    }
+
+    /** Connection failures are normal during a drill, so they count as a request without a response. */
+    private static Reply request(@Nullable Login user, String api, String payload) {
+        if (user == null) {
+            return new Reply.NobodyThere();
+        }
+        try (ClusterQuery query = JnatsQuery.connect(user)) {
+            return query.ask("$JS.API." + api, payload, REQUEST_TIMEOUT);
+        } catch (QueryFault e) {
+            return new Reply.NobodyThere();
+        }
+    }
+
+    private static String peerRequest(String peer) {
+        return "{\"peer\":\"" + peer + "\"}";
     }
 }

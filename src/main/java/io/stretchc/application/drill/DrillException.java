@@ -2,21 +2,26 @@ package io.stretchc.application.drill;
 
 import io.stretchc.language.diag.StretchcException;
 
-/** The reason why a drill cannot go on; the message is a sentence. */
+/** A drill cannot continue. The message is a sentence for the report. */
 final class DrillException extends StretchcException {
-    final boolean broken;
+    private final boolean guaranteeViolated;
 
+    /** Creates the exception for a command that failed or a wait that timed out. */
     DrillException(String message) {
-        this(message, false);
+        this(message, /* guaranteeViolated= */ false);
     }
 
-    /**
-     * A fault.
-     *
-     * @param broken whether an invariant or a promise is broken, rather than a command that failed
-     */
-    DrillException(String message, boolean broken) {
+    private DrillException(String message, boolean guaranteeViolated) {
         super(Kind.STOPPED, message);
-        this.broken = broken;
+        this.guaranteeViolated = guaranteeViolated;
+    }
+
+    /** Creates the exception for a violated invariant or guarantee, which is what drills exist to find. */
+    static DrillException violation(String message) {
+        return new DrillException(message, /* guaranteeViolated= */ true);
+    }
+
+    boolean isViolation() {
+        return guaranteeViolated;
     }
 }

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of a drill.
  *
- * @param targetTopology the topology that the cluster changes to, for the scenario `converge`
- * @param lostSite the site to lose; by default the preferred site of leaders
- * @param killApply whether {@code apply} is killed after every step and in the middle of every step
+ * @param targetTopology the topology that the cluster changes to, for the scenario {@code converge}
+ * @param lostSite the site to disrupt; null for the preferred site of leaders
+ * @param killApply whether {@code apply} is killed in the middle and at the end of every step
  * @param rate messages per second, of all writers together
- * @param firstPort the first port of the lab's servers
+ * @param firstPort the first port of the lab's servers; null for the ports of the topology
  * @param useNamespaces whether every server gets a network namespace
- * @param distance between the sites of the lab; null if they are in one place
- * @param keepLab whether the lab is left running
+ * @param distance the simulated network between the sites; null for none
+ * @param keepLab whether the lab is left running after the drill
  */
 public record DrillRequest(
         @Nullable String targetTopology,
@@ -24,7 +24,6 @@ public record DrillRequest(
         boolean useNamespaces,
         @Nullable Distance distance,
         boolean keepLab) {
-    /** The same options for another loss and another rate. */
     DrillRequest withLossAndRate(String otherLostSite, int otherRate) {
         return new DrillRequest(
                 targetTopology, otherLostSite, killApply, otherRate, firstPort, useNamespaces, distance, keepLab);

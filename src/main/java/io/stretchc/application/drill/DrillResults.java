@@ -32,34 +32,45 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The results of a drill so far, and the report of them. */
+/** Collects the measurements and failures of a running drill, and builds its report. */
 final class DrillResults {
     private final List<Event> events = new ArrayList<>();
     private final List<DataLoss> losses = new ArrayList<>();
-    final List<AppliedPlan> appliedPlans = new ArrayList<>();
+    private final List<AppliedPlan> appliedPlans = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private @Nullable AuditOutput audit;
     private String technique = "";
     private int readingMinutes;
     private int planCount;
     private boolean guaranteeViolated;
-    private boolean recordExpectedRefusal;
+    private boolean refusedAsExpected;
+
+    /** What happened to the disks of servers that were killed. */
+    enum Disks {
+        /** The servers return with their stores, so only streams in memory lose messages. */
+        KEPT,
+        LOST
+    }
 
     private record Event(Milestone.Kind kind, Instant at) {}
 
-    /** The last sequence that was left of each stream that may lose messages, and when the rest was lost. */
+    /**
+     * An event that may legitimately lose acknowledged messages.
+     *
+     * @param survivingSequences the last sequence that survived, for each stream that may lose messages
+     */
     private record DataLoss(SortedMap<String, Long> survivingSequences, Instant at) {}
 
     void mark(Milestone.Kind kind, Instant at) {
         events.add(new Event(kind, at));
     }
 
-    /** The number of the next plan, for the name of its file. */
+    /** Returns the number for the file name of the next plan. */
     int nextPlanNumber() {
         return ++planCount;
     }
 
-    /** Records of the first plan its technique, and how long a person reads it. */
+    /** Records the quorum technique and the reading time of a plan, unless an earlier plan has set them. */
     void recordFirstPlan(Plan plan) {
         if (technique.isEmpty()) {
             readingMinutes = PlanTime.reading(plan);
@@ -69,7 +80,14 @@ final class DrillResults {
         }
     }
 
-    /** Records from the loss report of a plan what survivors or a backup hold; a stream that kept its majority must not lose anything. */
+    void recordAppliedPlan(AppliedPlan plan) {
+        appliedPlans.add(plan);
+    }
+
+    /**
+     * Replaces the expected losses by those in the loss report of a recovery plan. A stream that kept its quorum must not
+     * lose anything.
+     */
     void recordLossReport(Plan plan) {
         var survivingSequences = new TreeMap<String, Long>();
         for (LossEntry loss : plan.losses()) {
@@ -79,64 +97,71 @@ final class DrillResults {
             }
         }
         losses.clear();
-        events.stream()
-                .filter(m -> m.kind() == Milestone.Kind.KILLED || m.kind() == Milestone.Kind.DETECTED)
-                .forEach(m -> losses.add(
-                        new DataLoss(survivingSequences, m.at()))); // acks still arrive while the site is being killed
+        // Acks still arrive while the site is being killed, so the loss lasts until it is detected.
+        for (Event event : events) {
+            if (event.kind() == Milestone.Kind.KILLED || event.kind() == Milestone.Kind.DETECTED) {
+                losses.add(new DataLoss(survivingSequences, event.at()));
+            }
+        }
     }
 
-    /**
-     * Records what the loss of servers left of each stream that lost its majority with them, as every survivor reports it itself.
-     *
-     * @param lostServers the servers that were lost
-     * @param disks whether their disks are lost too; otherwise only what was in memory is
-     */
+    /** Records what the surviving replicas hold of each stream that lost its quorum with the given servers. */
     void recordServerLoss(
             ClusterSnapshot before,
             ClusterSnapshot after,
             Collection<ServerName> lostServers,
-            boolean disks,
+            Disks disks,
             Instant at) {
         var survivingSequences = new TreeMap<String, Long>();
         for (StreamState stream : before.streams()) {
-            long alive = stream.members().stream()
-                    .filter(m -> m.keepsUp() && !m.on(lostServers))
-                    .count();
-            if (stream.members().stream().anyMatch(m -> m.on(lostServers))
-                    && alive * 2 <= stream.members().size()
-                    && (disks || stream.config().storage().equals("memory"))) {
-                survivingSequences.put(
-                        stream.name(),
-                        after.streams().stream()
-                                .filter(s -> s.name().equals(stream.name()))
-                                .flatMap(s -> s.now().copies().stream())
-                                .filter(c -> !lostServers.contains(c.server()))
-                                .mapToLong(StreamState.Copy::lastSequence)
-                                .max()
-                                .orElse(0));
+            boolean losesData = disks == Disks.LOST || stream.config().isMemoryStorage();
+            if (losesData && losesQuorum(stream, lostServers)) {
+                survivingSequences.put(stream.name(), lastSurvivingSequence(after, stream.name(), lostServers));
             }
         }
         losses.add(new DataLoss(survivingSequences, at));
     }
 
+    private static boolean losesQuorum(StreamState stream, Collection<ServerName> lostServers) {
+        long currentSurvivors = stream.members().stream()
+                .filter(member -> member.keepsUp() && !member.on(lostServers))
+                .count();
+        return stream.members().stream().anyMatch(member -> member.on(lostServers))
+                && currentSurvivors * 2 <= stream.members().size();
+    }
+
+    private static long lastSurvivingSequence(
+            ClusterSnapshot snapshot, String streamName, Collection<ServerName> lostServers) {
+        return snapshot.streams().stream()
+                .filter(stream -> stream.name().equals(streamName))
+                .flatMap(stream -> stream.now().copies().stream())
+                .filter(replica -> !lostServers.contains(replica.server()))
+                .mapToLong(StreamState.Copy::lastSequence)
+                .max()
+                .orElse(0);
+    }
+
     /**
-     * Records what streams forgot that only one server had, in memory, since a plan restarted it. The plan says so before.
+     * Records the streams that lost their messages because a plan restarted the only server that had them in memory. The
+     * plan warns of this.
      *
-     * @param before the cluster before the plan was carried out
+     * @param before the cluster before the plan was applied
      */
     void recordMemoryStreamsLostByRestart(ClusterSnapshot before, DrillApply apply) {
         var moved = new HashSet<StreamId>();
-        for (Step step : apply.plan.steps()) {
+        for (Step step : apply.plan().steps()) {
             if (step.action().is(CHANGES_REPLICAS) && step.action().stream() != null) {
                 moved.add(step.action().stream());
             }
             var survivingSequences = new TreeMap<String, Long>();
-            before.streams().stream()
-                    .filter(s -> !moved.contains(StreamId.of(s)))
-                    .filter(s -> s.onlyInMemory()
-                            .filter(c -> c.server().equals(step.action().restarts()))
-                            .isPresent())
-                    .forEach(s -> survivingSequences.put(s.name(), 0L));
+            for (StreamState stream : before.streams()) {
+                boolean restartsOnlyReplica = stream.onlyInMemory()
+                        .filter(replica -> replica.server().equals(step.action().restarts()))
+                        .isPresent();
+                if (restartsOnlyReplica && !moved.contains(StreamId.of(stream))) {
+                    survivingSequences.put(stream.name(), 0L);
+                }
+            }
             if (!survivingSequences.isEmpty()) {
                 apply.completionTime(step.id()).ifPresent(at -> losses.add(new DataLoss(survivingSequences, at)));
             }
@@ -147,82 +172,100 @@ final class DrillResults {
         audit = output;
     }
 
-    /** Records that something failed or, with {@code breaks}, that an invariant or a promise is broken. */
-    void fault(String sentence, boolean breaks) {
-        failures.add(sentence);
-        guaranteeViolated |= breaks;
+    /** Records why the drill ended early. */
+    void recordFailure(DrillException failure) {
+        failures.add(failure.getMessage());
+        guaranteeViolated |= failure.isViolation();
     }
 
-    /** Records that the plan was refused, as this version must. */
+    /** Records a violated invariant or guarantee. The drill continues. */
+    void recordViolation(String sentence) {
+        failures.add(sentence);
+        guaranteeViolated = true;
+    }
+
+    /** Records that a temporary failover was refused on a server version that does not support one. */
     void recordExpectedRefusal() {
-        recordExpectedRefusal = true;
+        refusedAsExpected = true;
     }
 
     boolean wasRefused() {
-        return recordExpectedRefusal;
+        return refusedAsExpected;
     }
 
-    /** Reports a drill that is over. */
+    /** Builds the report of a drill that has ended. All times in it are relative to the start of the load. */
     DrillReport report(DrillSession session, String scenario, String subtitle) {
         Optional<ClientView> load = session.readClientView();
-        Instant loadStart = load.map(ClientView::started).orElse(Instant.EPOCH);
-        List<Milestone> marks = load.isEmpty()
-                ? List.of()
-                : events.stream()
-                        .map(m -> new Milestone(
-                                m.kind(), Duration.between(loadStart, m.at()).toNanos()))
-                        .sorted(Comparator.comparingLong(Milestone::at).thenComparing(Milestone::kind))
-                        .toList();
-        long disruptionAt = Milestone.disruptionTime(marks).orElse(0L);
-        long recoveredAt = marks.stream()
+        List<Milestone> milestones =
+                load.map(view -> milestonesSince(view.started())).orElse(List.of());
+        long disruptionAt = Milestone.disruptionTime(milestones).orElse(0L);
+        long recoveredAt = milestones.stream()
                 .filter(m -> m.kind() == Milestone.Kind.APPLIED || m.kind() == Milestone.Kind.STARTED_MANUALLY)
                 .mapToLong(Milestone::at)
                 .reduce(disruptionAt, Math::max);
         List<StreamTimeline> streams =
-                load.map(v -> v.streams(disruptionAt, recoveredAt)).orElse(List.of());
-        Rpo rpo = audit == null || load.isEmpty() ? null : computeRpo(audit, load.get(), loadStart);
-        Outcome outcome = guaranteeViolated
-                ? Outcome.BROKEN
-                : !failures.isEmpty()
-                        ? Outcome.STOPPED
-                        : recordExpectedRefusal ? Outcome.REFUSED_AS_IT_MUST : Outcome.PASSED;
+                load.map(view -> view.streams(disruptionAt, recoveredAt)).orElse(List.of());
+        Rpo rpo = null;
+        if (audit != null && load.isPresent()) {
+            rpo = computeRpo(audit, load.get());
+            recordViolationsOf(rpo);
+        }
         return new DrillReport(
                 scenario,
                 session.topology().backbone().name(),
                 session.version().toString(),
                 technique,
                 subtitle,
-                load.isEmpty() ? "" : loadStart.toString(),
+                load.map(view -> view.started().toString()).orElse(""),
                 session.options().killApply(),
                 session.options().rate(),
                 readingMinutes,
-                outcome,
+                outcome(),
                 failures,
-                Rto.of(marks, streams).orElse(null),
+                Rto.of(milestones, streams).orElse(null),
                 rpo,
-                marks,
+                milestones,
                 appliedPlans,
                 session.shell().stages(),
                 streams);
     }
 
-    private Rpo computeRpo(AuditOutput output, ClientView load, Instant loadStart) {
-        List<Rpo.SurvivingData> survivingData = losses.stream()
-                .map(l -> new Rpo.SurvivingData(
-                        l.survivingSequences(),
-                        Duration.between(loadStart, l.at()).toNanos()))
+    private List<Milestone> milestonesSince(Instant loadStart) {
+        return events.stream()
+                .map(event -> new Milestone(
+                        event.kind(), Duration.between(loadStart, event.at()).toNanos()))
+                .sorted(Comparator.comparingLong(Milestone::at).thenComparing(Milestone::kind))
                 .toList();
-        Rpo rpo = Rpo.of(output, load, survivingData);
+    }
+
+    private Outcome outcome() {
+        if (guaranteeViolated) {
+            return Outcome.BROKEN;
+        }
+        if (!failures.isEmpty()) {
+            return Outcome.STOPPED;
+        }
+        return refusedAsExpected ? Outcome.REFUSED_AS_IT_MUST : Outcome.PASSED;
+    }
+
+    private Rpo computeRpo(AuditOutput output, ClientView load) {
+        List<Rpo.SurvivingData> survivingData = losses.stream()
+                .map(loss -> new Rpo.SurvivingData(
+                        loss.survivingSequences(),
+                        Duration.between(load.started(), loss.at()).toNanos()))
+                .toList();
+        return Rpo.of(output, load, survivingData);
+    }
+
+    private void recordViolationsOf(Rpo rpo) {
         if (rpo.lostUnexpectedly() > 0) {
-            fault(
-                    rpo.lostUnexpectedly()
-                            + " acknowledged messages are lost although a survivor held them or they were sent after"
-                            + " the loss.",
-                    true);
+            recordViolation(rpo.lostUnexpectedly()
+                    + " acknowledged messages are lost although a survivor held them or they were sent after"
+                    + " the loss.");
         }
         if (rpo.otherViolations() > 0) {
-            fault("The audit found " + rpo.otherViolations() + " other broken promises; audit.json lists them.", true);
+            recordViolation(
+                    "The audit found " + rpo.otherViolations() + " other broken promises; audit.json lists them.");
         }
-        return rpo;
     }
 }

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs drills, each from starting its lab to removing it.
  *
- * @param topologyFile the topology file, as a user would name it
- * @param requestedVersion the release to run; null for the declared one
+ * @param topologyFile the topology file, as given on the command line
+ * @param requestedVersion the nats-server version to run; null for the declared one
  */
 public record DrillRun(
         Console console,
@@ -39,15 +39,15 @@ public record DrillRun(
         String topologyFile,
         @Nullable ServerVersion requestedVersion) {
     /**
-     * Runs a drill and writes its files.
+     * Runs a drill and writes its reports.
      *
-     * @param directory the directory for them; null for one that is named after the drill
+     * @param directory the output directory; null for one that is named after the drill
      */
     public DrillReport run(DrillScenario scenario, @Nullable Path directory) {
         return run(scenario.toString(), scenario.script, directory);
     }
 
-    /** Runs the nights of these seeds, each with a directory of its own in this one. */
+    /** Runs the random drills of consecutive seeds, each in a subdirectory of the given directory. */
     public List<DrillReport> nights(long firstSeed, int count, Path directory) {
         ResolvedTopology topology = TopologyLoader.read(console, topologyFile, requestedVersion);
         var reports = new ArrayList<DrillReport>();
@@ -70,16 +70,7 @@ public record DrillRun(
                     ExitCode.INVALID, "the topology does not declare a nats-server version; give --server-version.");
         }
         if (options.targetTopology() != null) {
-            ServerVersion declared = TopologyLoader.read(console, options.targetTopology(), null)
-                    .backbone()
-                    .version();
-            if (declared != null && !declared.equals(version)) {
-                shell.report("all servers stay on nats-server " + version
-                        + ": this drill does not change the release, although "
-                        + Messages.of(options.targetTopology()) + " declares " + declared + ". An upgrade, to "
-                        + KnownReleases.newest() + ", is another drill: stretchc drill " + ShownWord.of(topologyFile)
-                        + " --scenario upgrade");
-            }
+            warnIfVersionDiffers(shell, options.targetTopology(), version);
         }
         DrillTarget target = DrillTarget.of(topology, options.lostSite())
                 .orElseThrow(() -> new CommandExitException(
@@ -93,25 +84,15 @@ public record DrillRun(
             Path absoluteDirectory = outputDirectory.toAbsolutePath().normalize();
             String lab = "drill-" + topology.backbone().name() + "-" + version;
             var declared = new DrillTopology(console, topologyFile, absoluteDirectory);
-            return run(
-                    new DrillSession(
-                            console,
-                            options,
-                            declared,
-                            topology,
-                            target,
-                            absoluteDirectory,
-                            lab,
-                            shell,
-                            new DrillResults()),
-                    scenario,
-                    script);
+            var session = new DrillSession(
+                    console, options, declared, topology, target, absoluteDirectory, lab, shell, new DrillResults());
+            return runAndReport(session, scenario, script);
         } catch (IOException e) {
             throw CommandExitException.unwritten(outputDirectory, e);
         }
     }
 
-    /** Deletes what an earlier drill left in the directory, which would be mistaken for results of this one. */
+    /** Deletes the files of an earlier drill, which would be mistaken for results of this one. */
     private static void deleteEarlierResults(Path directory) throws IOException {
         for (String glob : List.of("ledger.jsonl", "*.journal.jsonl", "*.log", "*plan.yaml")) {
             try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, glob)) {
@@ -122,12 +103,12 @@ public record DrillRun(
         }
     }
 
-    private DrillReport run(DrillSession session, String scenario, DrillScript script) throws IOException {
+    private DrillReport runAndReport(DrillSession session, String scenario, DrillScript script) throws IOException {
         DrillShell shell = session.shell();
         List<String> labDown = List.of("lab", "down", "--lab", session.labName());
         var interrupted = new AtomicBoolean();
         var onExit = new OnExit(
-                () -> { // after Ctrl-C, nothing that the drill started goes on
+                () -> { // After Ctrl-C, no process of the drill may keep running.
                     interrupted.set(true);
                     shell.killChildren();
                     if (!options.keepLab()) {
@@ -137,12 +118,12 @@ public record DrillRun(
         try {
             session.run(script);
         } catch (DrillException e) {
-            session.results().fault(e.getMessage(), e.broken);
+            session.results().recordFailure(e);
             shell.report("stopped: " + e.getMessage());
         } finally {
             shell.killChildren();
             if (!options.keepLab() && !interrupted.get()) {
-                shell.run("end", List.of(0), labDown);
+                shell.run("end", labDown, ExitCode.OK);
             }
             onExit.closeOrAwait(Duration.ofSeconds(30));
         }
@@ -153,5 +134,17 @@ public record DrillRun(
         Files.writeString(outputDirectory.resolve("junit.xml"), DrillJunit.render(List.of(report)));
         shell.report(report.outcome().title() + "; the report is " + outputDirectory.resolve("report.html"));
         return report;
+    }
+
+    private void warnIfVersionDiffers(DrillShell shell, String targetTopology, ServerVersion running) {
+        ServerVersion declared =
+                TopologyLoader.read(console, targetTopology, null).backbone().version();
+        if (declared != null && !declared.equals(running)) {
+            shell.report("all servers stay on nats-server " + running
+                    + ": this drill does not change the release, although "
+                    + Messages.of(targetTopology) + " declares " + declared + ". An upgrade, to "
+                    + KnownReleases.newest() + ", is another drill: stretchc drill " + ShownWord.of(topologyFile)
+                    + " --scenario upgrade");
+        }
     }
 }

@@ -1,68 +1,67 @@
 package io.stretchc.application.drill;
 
+import io.stretchc.application.drill.SiteLossScript.Failback;
 import io.stretchc.drill.random.TopologyChange;
 import io.stretchc.release.KnownReleases;
-import java.util.List;
 
-/** The scenarios of a drill, as words of the command line. */
+/** The values of {@code drill --scenario}. The constants are in lower case because they are parsed from that option. */
 public enum DrillScenario {
-    /** The site is gone for good, and is rebuilt under new names. */
-    recover(new SiteLossScript("recover", List.of("restore"), null, false)),
-    /** The site is gone for good, and comes back empty under its old names. */
-    same_names(new SiteLossScript("recover", List.of("restore", "--same-names"), null, false)),
-    /** The site is away for a while, and comes back with its data. */
-    bridge(new SiteLossScript("bridge", List.of("return"), null, false)),
-    /** One server is removed, and becomes a member again under its own name. */
+    /** The site is permanently lost, and is rebuilt under new names. */
+    recover(SiteLossScript.permanent(Failback.REBUILD)),
+    /** The site is permanently lost, and is rebuilt under its old names. */
+    same_names(SiteLossScript.permanent(Failback.REBUILD_WITH_SAME_NAMES)),
+    /** The site is temporarily unavailable, and rejoins with its data. */
+    bridge(SiteLossScript.temporary()),
+    /** One server is removed from the meta group, and is readmitted under its own name. */
     readmit(new SimpleScript("of a server of %s", SimpleScript::readmit)),
-    /** Servers that the topology does not declare have left traces, and all of them are removed. */
+    /** Servers that the topology does not declare are still peers, and are removed. */
     purge(new SimpleScript("of former servers", SimpleScript::purge)),
-    /** One server is away; streams fall back, and come home later. */
-    fallback(new ServerLossScript(false)),
-    /** One server is lost for good, and another takes its role. */
-    replace(new ServerLossScript(true)),
-    /** The site is gone for good with all copies of a stream that has a backup. */
-    lost_stream(new SiteLossScript("recover", List.of("restore"), null, true)),
-    /** The site is gone for good, and so are most of the five replicas of a stream. */
-    five_replicas(new SiteLossScript("recover", List.of("restore"), TopologyChange.FIVE_REPLICAS, false)),
-    /** A server was stopped and deleted from the topology, and the cluster still counts it. */
+    /** One server is temporarily unavailable; its streams are re-replicated, and move back later. */
+    fallback(ServerLossScript.TEMPORARY),
+    /** One server is permanently lost, and another replaces it. */
+    replace(ServerLossScript.PERMANENT),
+    /** The site is permanently lost, with all replicas of a stream that has a backup. */
+    lost_stream(SiteLossScript.permanentWithBackup()),
+    /** The site is permanently lost, with replicas of a stream that has five. */
+    five_replicas(SiteLossScript.permanentWithFiveReplicas()),
+    /** A server was stopped and deleted from the topology, but is still a peer. */
     scaled_down(
             new SimpleScript("by a server of %s that nobody removed", TopologyChange.GROW, SimpleScript::scaledDown)),
-    /** The disk of one server is full for a while. */
+    /** The disk of one server is temporarily full. */
     disk_full(new SimpleScript("on a server of %s", SimpleScript::diskFull)),
-    /** The site runs an older release for a while, which does not serve one of its streams. */
+    /** The site is temporarily downgraded to a version that cannot serve one of its streams. */
     rollback(new RollbackScript()),
-    /** All servers are upgraded to the newest release. */
+    /** All servers are upgraded to the newest version. */
     upgrade(new SimpleScript("to nats-server " + KnownReleases.newest(), SimpleScript::upgrade)),
-    /** The cluster changes to the topology that `--to` names. */
+    /** The cluster changes to the topology given by {@code --to}. */
     converge(new SimpleScript("to another topology", SimpleScript::converge)),
-    /** The site gets another server. */
+    /** A server is added to the site. */
     grow(SimpleScript.ofChange(TopologyChange.GROW)),
-    /** The site gets another server, which then leaves again. */
+    /** A server is added to the site, and removed again. */
     shrink(new SimpleScript("in %s", SimpleScript::shrink)),
-    /** A server of the site gets another name. */
+    /** A server of the site is renamed. */
     rename(SimpleScript.ofChange(TopologyChange.RENAME)),
-    /** Two servers of the site exchange their tags. */
+    /** Two servers of the site swap their tags. */
     retag(SimpleScript.ofChange(TopologyChange.RETAG)),
     /** A server of the site gets other ports. */
     readdress(SimpleScript.ofChange(TopologyChange.READDRESS)),
-    /** All servers of the site are replaced by others. */
+    /** All servers of the site are replaced. */
     move_site(SimpleScript.ofChange(TopologyChange.MOVE_SITE)),
-    /** A small third site gets a vote. */
+    /** A third site with one voter is added. */
     third_site(SimpleScript.ofChange(TopologyChange.THIRD_SITE)),
     /** The routes get certificates of another CA. */
     rotate_ca(new RotateCaScript()),
-    /** The site is evacuated, stopped for a while, and gets everything back. */
+    /** The site is drained, stopped and started, and its streams move back. */
     evacuate(new SimpleScript("%s, and back", SimpleScript::evacuate));
 
-    /** The script that plays this scenario. */
-    @SuppressWarnings("ImmutableEnumChecker") // scripts are records without a state of their own
+    @SuppressWarnings("ImmutableEnumChecker") // scripts are stateless
     final DrillScript script;
 
     DrillScenario(DrillScript script) {
         this.script = script;
     }
 
-    /** The word of the command line. */
+    /** Returns the spelling of the command line, such as {@code same-names}. */
     @Override
     public String toString() {
         return name().replace('_', '-');

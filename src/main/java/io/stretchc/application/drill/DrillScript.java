@@ -5,36 +5,39 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a drill between the start and the end of its load: the fault, the plans, the way back. Before it, the lab is up, the load runs and every stream has taken messages; after it, the invariants are checked and the ledger is audited.
+ * The part of a drill that differs between scenarios: the disruption and its plans. {@link DrillSession#run} calls the
+ * methods in this order: {@link #prepare}, {@link #createStreams}, {@link #run}, {@link #verifyAfterLoad}.
  */
 interface DrillScript {
-    /** A few words that follow the scenario's name in titles, such as {@code without us}. */
+    /** Returns the words that follow the scenario's name in titles, such as {@code without us}. */
     String subtitle(DrillTarget target);
 
-    /** The change of the topology with which the lab starts; null for none. */
+    /** Returns the change of the topology that {@link #prepare} makes by default; null for none. */
     default @Nullable TopologyChange initialChange() {
         return null;
     }
 
-    /** Changes the topology before the lab starts, if the drill needs that. */
+    /** Runs before the lab starts. */
     default void prepare(DrillSession session) throws DrillException {
-        if (initialChange() != null) {
-            session.changeTopology(initialChange());
+        TopologyChange change = initialChange();
+        if (change != null) {
+            session.changeTopology(change);
         }
     }
 
-    /** Creates the streams that the drill needs besides those of the load; returns the names of those to load. */
+    /** Creates the streams that the script needs, and returns the names of those that the load publishes to. */
     default List<String> createStreams(DrillStreams streams) throws DrillException {
-        return streams.create(false);
+        return streams.createDefaults();
     }
 
-    /** The streams that the load makes by itself, as {@code lab load --streams} names them. */
+    /** Returns the value of {@code lab load --streams}: the streams that the load creates itself. */
     default String loadStreamKinds() {
         return "r3,kv,wq";
     }
 
+    /** Runs while the load publishes, once every stream has acknowledged a message. */
     void run(DrillSession session) throws DrillException;
 
-    /** Checks what only shows when nothing is sent any more. */
+    /** Makes the checks that need a cluster without traffic. */
     default void verifyAfterLoad(DrillSession session) throws DrillException {}
 }

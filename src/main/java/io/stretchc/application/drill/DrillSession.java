@@ -1,15 +1,20 @@
 package io.stretchc.application.drill;
 
+import io.stretchc.application.drill.DrillApply.OnRefusal;
+import io.stretchc.application.drill.DrillShell.CommandResult;
+import io.stretchc.application.lab.LabAccess;
+import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.Labs;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.drill.codec.CommandOutput;
 import io.stretchc.drill.random.TopologyChange;
 import io.stretchc.drill.report.AuditOutput;
 import io.stretchc.drill.report.Milestone;
+import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.codec.LedgerCodec;
 import io.stretchc.lab.ledger.AuditReport;
@@ -19,7 +24,6 @@ import io.stretchc.lab.process.LabState;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.release.Technique;
 import java.io.IOException;
@@ -27,6 +31,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,18 +41,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A drill in its lab: the actions that a drill script can take, each of which is recorded.
+ * One drill in its lab. {@link #run} gives the sequence that all drills share; the other methods are the actions that a
+ * {@link DrillScript} can take, each of which is recorded for the report.
  *
- * @param topologyFile the topology file, which scripts can change
- * @param topology the topology that the drill begins with
- * @param outputDirectory the directory for the drill's files
- * @param labName the name of the lab
+ * @param topologyFile the current topology file, which scripts can change
+ * @param topology the topology with which the drill began
  */
 record DrillSession(
         Console console,
@@ -59,28 +62,36 @@ record DrillSession(
         String labName,
         DrillShell shell,
         DrillResults results) {
-    static final long HOLD_MILLIS = 3000;
-
-    private static final long WARM_UP_MILLIS = 4000;
+    private static final Duration WARM_UP_TIME = Duration.ofSeconds(4);
+    private static final Duration HOLD_TIME = Duration.ofSeconds(3);
+    private static final Duration LOAD_EXIT_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration PLAN_RETRY_TIMEOUT = Duration.ofSeconds(180);
+    private static final Duration PLAN_RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration VERIFY_RETRY_TIMEOUT = Duration.ofSeconds(60);
+    private static final int MAX_APPLY_ATTEMPTS = 4;
     private static final String REPLICAS_CURRENT_INVARIANT = "IV203";
     private static final String PREFERRED_LEADERS_INVARIANT = "IV208";
-    private static final int MAX_APPLY_ATTEMPTS = 4;
-    private static final long PLAN_RETRY_SECONDS = 180;
-    private static final int VERIFY_RETRY_SECONDS = 60;
 
-    /** Runs the whole drill: starts the lab and the load, plays the script, and checks the end state. */
+    /** Starts the lab and the load, runs the script, stops the load, verifies the cluster and audits the ledger. */
     void run(DrillScript script) throws DrillException {
         script.prepare(this);
         startLab();
-        Process loadProcess = startLoad(script.createStreams(streams()), script.loadStreamKinds());
+        Process load = startLoad(script.createStreams(streams()), script.loadStreamKinds());
         script.run(this);
-        boolean replicasLagged = verify(true);
-        DrillShell.pause(HOLD_MILLIS);
-        loadProcess.destroy(); // SIGTERM, upon which the load ends properly
-        DrillShell.awaitExit(loadProcess, "lab load", 3);
+
+        SortedMap<String, String> violations = findLastingViolations();
+        mark(Milestone.Kind.VERIFIED);
+        // Under load on a busy machine, every observation can find a replica behind. That is checked again without
+        // load.
+        boolean replicasLagged = violations.remove(REPLICAS_CURRENT_INVARIANT) != null;
+        recordViolations(violations);
+
+        hold();
+        load.destroy(); // On SIGTERM the load waits for outstanding acks and completes its ledger.
+        DrillShell.awaitExit(load, "lab load", LOAD_EXIT_TIMEOUT);
         mark(Milestone.Kind.LOAD_ENDED);
         if (replicasLagged) {
-            verify(false);
+            recordViolations(findLastingViolations());
         }
         script.verifyAfterLoad(this);
         audit();
@@ -90,12 +101,12 @@ record DrillSession(
         return Objects.requireNonNull(topology.backbone().version());
     }
 
-    /** The topology file as it is now, as a user would name it. */
+    /** Returns the current topology file, as it is written on a command line. */
     String topologyPath() {
         return topologyFile.file();
     }
 
-    /** The directory for backups, if the drill makes any. */
+    /** Returns the directory for backups, which exists only if the script has made one. */
     Path backupDirectory() {
         return outputDirectory.resolve("backups");
     }
@@ -104,29 +115,35 @@ record DrillSession(
         return new DrillStreams(this);
     }
 
-    /** Logs in to the servers that the lab has now. */
+    /** Returns direct access to the servers that the lab has now. */
     DrillCluster cluster() throws DrillException {
         LabState state = labState();
-        return new DrillCluster(this, Labs.logins(state, state.backbone()));
+        return new DrillCluster(this, LabAccess.loginsTo(state, state.backbone()));
     }
 
-    /** Writes a topology with a change in the lost site, and uses it from now on. */
+    /** Writes a topology with a change in the target site, and uses it from now on. */
     void changeTopology(TopologyChange change) throws DrillException {
-        if (!topologyFile.edit(d -> d.change(change, target.site().text()))) {
+        boolean changed =
+                topologyFile.edit(draft -> draft.change(change, target.site().text()));
+        if (!changed) {
             throw new DrillException("All servers of " + Messages.of(target.site())
                     + " have the same tags, so no two can exchange them. Name another site with `--lost`.");
         }
     }
 
-    /** Lets clients write for some seconds. */
+    /** Lets the load run undisturbed for a few seconds, so that the report has a baseline. */
     void warmUp() throws DrillException {
-        DrillShell.pause(WARM_UP_MILLIS);
+        DrillShell.pause(WARM_UP_TIME);
     }
 
-    /** Lets clients write for some seconds, and then records how the night begins. */
     void warmUpAndMark(Milestone.Kind kind) throws DrillException {
         warmUp();
         mark(kind);
+    }
+
+    /** Leaves the cluster in its current state for a few seconds, so that clients write in that state. */
+    void hold() throws DrillException {
+        DrillShell.pause(HOLD_TIME);
     }
 
     void mark(Milestone.Kind kind) {
@@ -134,26 +151,32 @@ record DrillSession(
     }
 
     /**
-     * Records what the loss of servers left.
+     * Observes the cluster and records which messages survived the loss of some servers.
      *
      * @param before the cluster before the loss
-     * @param disks whether their disks are lost too
      */
-    void recordServerLoss(ClusterSnapshot before, List<ServerName> lostServers, boolean disks) throws DrillException {
+    void recordServerLoss(ClusterSnapshot before, List<ServerName> lostServers, DrillResults.Disks disks)
+            throws DrillException {
         Instant at = Instant.now();
         results.recordServerLoss(before, observe(), lostServers, disks, at);
     }
 
-    /** Reads the current state of the lab. */
     LabState labState() throws DrillException {
         try {
-            return Labs.of(console.environment()).select(labName);
+            return LabCatalog.of(console.environment()).select(labName);
         } catch (LocalServerException e) {
             throw new DrillException(e.getMessage());
         }
     }
 
-    /** Observes the cluster once. */
+    /** Returns the lab's servers in a site, without standbys. */
+    List<ServerName> labServersIn(String site) throws DrillException {
+        return labState().servers().stream()
+                .filter(server -> server.role() == Role.SERVER && server.place().equals(site))
+                .map(LocalServer::name)
+                .toList();
+    }
+
     ClusterSnapshot observe() throws DrillException {
         try {
             return cluster().observe();
@@ -162,18 +185,18 @@ record DrillSession(
         }
     }
 
-    /** The words of a command about the topology in this lab: the command with its arguments, and options. */
-    List<String> commandLine(List<String> command, String... options) {
-        return concat(command, List.of(topologyPath(), "--lab", labName), options);
+    /** Builds the command line {@code COMMAND... TOPOLOGY --lab NAME OPTIONS...}. */
+    List<String> commandLine(List<String> command, String... extraOptions) {
+        return concat(command, List.of(topologyPath(), "--lab", labName), extraOptions);
     }
 
-    /** Runs a command about servers of the lab. */
-    void runLabCommand(String name, String action, String... arguments) throws DrillException {
-        shell.runOrFail(name, concat(List.of("lab", action), List.of(arguments), "--lab", labName));
+    /** Runs {@code lab ACTION ARGUMENTS...}, and ends the drill unless it succeeds. */
+    void runLabCommand(String stageName, String action, String... arguments) throws DrillException {
+        shell.runOrFail(stageName, concat(List.of("lab", action), List.of(arguments), "--lab", labName));
     }
 
-    private static List<String> concat(List<String> first, List<String> then, String... last) {
-        return Stream.of(first, then, List.of(last)).flatMap(List::stream).toList();
+    private static List<String> concat(List<String> first, List<String> second, String... last) {
+        return Stream.of(first, second, List.of(last)).flatMap(List::stream).toList();
     }
 
     private void startLab() throws DrillException {
@@ -186,44 +209,44 @@ record DrillSession(
             arguments.add("--netns");
         }
         if (options.distance() != null) {
-            arguments.addAll(List.of(options.distance().toString().split(" ", -1)));
+            arguments.addAll(options.distance().toOptions());
         }
         shell.runOrFail("lab", arguments);
     }
 
-    /** Starts the load, and waits until every stream has taken a message. */
-    private Process startLoad(List<String> streams, String kinds) throws DrillException {
-        var arguments = new ArrayList<>(commandLine(List.of("lab", "load"), "--for", "6h", "--streams", kinds));
+    /** Starts {@code lab load} in the background, and waits until every stream has acknowledged a message. */
+    private Process startLoad(List<String> existingStreams, String streamKinds) throws DrillException {
+        var arguments = new ArrayList<>(commandLine(List.of("lab", "load"), "--for", "6h", "--streams", streamKinds));
         arguments.addAll(List.of(
                 "--rate",
                 String.valueOf(options.rate()),
                 "--ledger",
                 ledgerFile().toString()));
-        target.minorityElsewhereTags().forEach(t -> arguments.addAll(List.of("--tag", t)));
-        streams.forEach(s -> arguments.addAll(List.of("--stream", s)));
-        target.account().ifPresent(a -> arguments.addAll(List.of("--account", a)));
-        shell.report("$ " + DrillShell.formatCommand(arguments) + " &");
-        shell.recordStage("load", new DrillShell.CommandResult(arguments, 0, "", ""), true, System.nanoTime());
-        Process loadProcess = shell.startProcess(
+        target.minorityElsewhereTags().forEach(tag -> arguments.addAll(List.of("--tag", tag)));
+        existingStreams.forEach(stream -> arguments.addAll(List.of("--stream", stream)));
+        target.account().ifPresent(account -> arguments.addAll(List.of("--account", account)));
+        shell.reportCommand(DrillShell.formatCommand(arguments) + " &");
+        shell.recordSuccess("load", new CommandResult(arguments, ExitCode.OK.number(), "", ""), System.nanoTime());
+        Process load = shell.startProcess(
                 outputDirectory.resolve("load.log"), labState().clientCommandPrefix(), arguments);
         DrillShell.await(() -> {
-            if (!loadProcess.isAlive()) {
+            if (!load.isAlive()) {
                 throw new DrillException(
-                        "`lab load` ended with exit code " + loadProcess.exitValue() + "; load.log says why.");
+                        "`lab load` ended with exit code " + load.exitValue() + "; load.log says why.");
             }
             boolean allAcknowledged = readClientView()
-                    .filter(v -> v.streams(0, 0).stream().allMatch(s -> s.acked() > 0))
+                    .filter(view -> view.streams(0, 0).stream().allMatch(stream -> stream.acked() > 0))
                     .isPresent();
             return allAcknowledged ? "" : "the load did not get an ack from every stream; load.log says more";
         });
-        return loadProcess;
+        return load;
     }
 
     private Path ledgerFile() {
         return outputDirectory.resolve("ledger.jsonl");
     }
 
-    /** The load as its clients saw it so far; empty before it begins. */
+    /** Reads the ledger as far as it is written; empty before the load has begun. */
     Optional<ClientView> readClientView() {
         try (InputStream in = Files.newInputStream(ledgerFile())) {
             return Optional.of(new ClientView(new LedgerCodec().read(in)));
@@ -232,7 +255,7 @@ record DrillSession(
         }
     }
 
-    /** Moves every leader that has a healthy replica in the site into the site. */
+    /** Moves as many leaders as possible into the target site, which makes its loss the worst case. */
     void moveLeadersIntoSite() throws DrillException {
         shell.report("moving the leaders to " + target.site());
         long startNanos = System.nanoTime();
@@ -240,151 +263,159 @@ record DrillSession(
         String text =
                 elsewhere.isEmpty() ? "all leaders that can be in the site are there" : "still elsewhere: " + elsewhere;
         shell.report(text);
-        shell.recordStage(
-                "leaders into the site", DrillShell.CommandResult.ofAction(text), elsewhere.isEmpty(), startNanos);
+        shell.recordStage("leaders into the site", CommandResult.ofAction(text), elsewhere.isEmpty(), startNanos);
     }
 
-    /** Kills the site and waits until its loss is observed. */
+    /** Kills the servers of the target site, and waits until the survivors have noticed. */
     void killSite() throws DrillException {
         mark(Milestone.Kind.KILLED);
         runLabCommand("loss", "kill", target.site().text());
         long startNanos = System.nanoTime();
         cluster().awaitLoss();
         mark(Milestone.Kind.DETECTED);
-        var result = DrillShell.CommandResult.ofAction("no server of the site answers or is named as leader");
-        shell.recordStage("detection", result, true, startNanos);
+        var result = CommandResult.ofAction("no server of the site answers or is named as leader");
+        shell.recordSuccess("detection", result, startNanos);
     }
 
     /**
-     * Carries out the plan of a change, or the one for the time after a loss.
+     * Creates and applies the plan for a change or a failover.
      *
-     * @param arguments the words after {@code plan}
-     * @return whether there was one; otherwise it was refused, as this version must
+     * @param arguments the arguments after {@code plan}
+     * @return false if it is a temporary failover, which this server version does not support
      */
     boolean planAndApply(String... arguments) throws DrillException {
         return planAndApplyWithRetries(List.of(arguments), Milestone.Kind.PLANNED, Milestone.Kind.APPLIED);
     }
 
-    /** Carries out the plan for the way back. */
+    /** Creates and applies the plan that undoes a change or a failover. */
     void planAndApplyFailback(String... arguments) throws DrillException {
         planAndApplyWithRetries(List.of(arguments), Milestone.Kind.FAILBACK_PLANNED, Milestone.Kind.FAILBACK_APPLIED);
     }
 
-    /** Moves streams and leaders home, if anything is elsewhere. */
+    /** Moves streams and leaders back to their preferred placement, if any are elsewhere. */
     void restorePlacement() throws DrillException {
         if (hasWorkFor("home")) {
             planAndApplyFailback("home");
         }
     }
 
-    /** Plans and applies. A cluster under load can make a plan stale before it is applied; then the plan is made again, as a person would do. */
-    private boolean planAndApplyWithRetries(List<String> arguments, Milestone.Kind planned, Milestone.Kind done)
+    /** Under load a plan can become stale before it is applied. It is then created again, as an operator would do. */
+    private boolean planAndApplyWithRetries(List<String> arguments, Milestone.Kind planned, Milestone.Kind applied)
             throws DrillException {
         int runs = 0;
-        for (int i = 1; ; i++) {
-            Path file = outputDirectory.resolve(results.nextPlanNumber() + "-" + arguments.get(0) + "-plan.yaml");
-            boolean made = createPlan(arguments, file);
-            Instant ready = Instant.now();
-            if (!made) {
-                results.mark(planned, ready);
+        for (int attempt = 1; ; attempt++) {
+            Path planFile = outputDirectory.resolve(results.nextPlanNumber() + "-" + arguments.get(0) + "-plan.yaml");
+            boolean created = createPlan(arguments, planFile);
+            Instant plannedAt = Instant.now();
+            if (!created) {
+                results.mark(planned, plannedAt);
                 return false;
             }
             var apply = new DrillApply(
-                    this, file, options.killApply() ? DrillApply.killAtEveryStep() : DrillApply.NEVER_KILL);
-            Plan plan = apply.plan;
-            results.recordFirstPlan(plan);
-            if (plan.scenario().recovers()) {
-                results.recordLossReport(plan);
+                    this, planFile, options.killApply() ? DrillApply.killAtEveryStep() : DrillApply.NEVER_KILL);
+            results.recordFirstPlan(apply.plan());
+            if (apply.plan().scenario().recovers()) {
+                results.recordLossReport(apply.plan());
             }
-            DrillShell.CommandResult result = apply.run(MAX_APPLY_ATTEMPTS, i < MAX_APPLY_ATTEMPTS);
+            OnRefusal onRefusal = attempt < MAX_APPLY_ATTEMPTS ? OnRefusal.REPLAN : OnRefusal.FAIL;
+            CommandResult result = apply.run(MAX_APPLY_ATTEMPTS, onRefusal);
             runs += apply.runs();
-            if (result.exitCode() == ExitCode.REFUSED.number() && i < MAX_APPLY_ATTEMPTS) {
+            if (result.hasExitCode(ExitCode.REFUSED) && onRefusal == OnRefusal.REPLAN) {
                 shell.report("the plan is stale: making it again");
                 continue;
             }
-            results.mark(planned, ready);
-            results.appliedPlans.add(apply.summarize(runs));
-            writePlanPage(file);
+            results.mark(planned, plannedAt);
+            results.recordAppliedPlan(apply.summarize(runs));
+            writePlanPage(planFile);
             if (planned == Milestone.Kind.PLANNED) {
                 apply.completionTime(new StepId("await-leader"))
                         .ifPresent(at -> results.mark(Milestone.Kind.META_LEADER_ELECTED, at));
             }
-            if (result.exitCode() != 0) {
-                throw result.fault(result.exitCode() == ExitCode.DIFFERENT.number());
+            if (result.hasExitCode(ExitCode.DIFFERENT)) {
+                throw result.toViolation();
             }
-            mark(done);
+            if (!result.isSuccess()) {
+                throw result.toFailure();
+            }
+            mark(applied);
             return true;
         }
     }
 
-    /** Makes a plan; returns whether it did, or this version must refuse it. */
-    private boolean createPlan(List<String> arguments, Path to) throws DrillException {
-        List<Integer> expectedExitCodes = List.of(0, ExitCode.REFUSED.number());
-        List<String> command = commandLine(concat(List.of("plan"), arguments), "-o", to.toString());
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PLAN_RETRY_SECONDS);
+    /**
+     * Creates a plan. A refusal is retried, because streams often need a few seconds after the previous plan to become
+     * fully replicated.
+     *
+     * @return false if it is a temporary failover, which this server version does not support
+     */
+    private boolean createPlan(List<String> arguments, Path planFile) throws DrillException {
+        String scenario = arguments.get(0);
+        List<String> command = commandLine(concat(List.of("plan"), arguments), "-o", planFile.toString());
+        long deadline = System.nanoTime() + PLAN_RETRY_TIMEOUT.toNanos();
         while (true) {
-            DrillShell.CommandResult result = shell.run("plan " + arguments.get(0), expectedExitCodes, command);
-            if (result.exitCode() == 0) {
+            CommandResult result = shell.run("plan " + scenario, command, ExitCode.OK, ExitCode.REFUSED);
+            if (result.isSuccess()) {
                 return true;
             }
-            if (result.exitCode() == ExitCode.REFUSED.number()
-                    && arguments.get(0).equals("bridge")
-                    && cannotBridge()) {
+            boolean refused = result.hasExitCode(ExitCode.REFUSED);
+            if (refused && scenario.equals("bridge") && !supportsTemporaryFailover()) {
                 results.recordExpectedRefusal();
                 return false;
             }
-            if (!expectedExitCodes.contains(result.exitCode()) || System.nanoTime() > deadline) {
-                throw result.fault(false);
+            if (!refused || System.nanoTime() > deadline) {
+                throw result.toFailure();
             }
-            DrillShell.pause(2000); // streams are often whole again some seconds after a plan
+            DrillShell.pause(PLAN_RETRY_INTERVAL);
         }
     }
 
-    /** Returns whether there is anything to do for a plan. */
+    /** Returns whether {@code plan} with these arguments would create a plan with steps. */
     boolean hasWorkFor(String... arguments) {
         List<String> command = commandLine(concat(List.of("plan"), List.of(arguments)), "--detailed-exitcode");
-        return shell.runUnrecorded(command).exitCode() == ExitCode.DIFFERENT.number();
+        return shell.runUnrecorded(command).hasExitCode(ExitCode.DIFFERENT);
     }
 
     /**
-     * Returns whether this version must refuse to bridge an absence: from 2.12.14 and 2.14.4 up to 2.15, only servers with the names of the lost ones give a quorum, and those cannot be withdrawn when the originals return.
+     * Returns whether the server version can run without a site that will return with its data. From 2.12.14 and 2.14.4 up
+     * to 2.15 it cannot: only stand-ins restore the quorum, and they cannot be withdrawn when the originals return.
      */
-    boolean cannotBridge() {
+    boolean supportsTemporaryFailover() {
         return Stream.of(Technique.ARBITER, Technique.NEW_SERVERS, Technique.RESCUE)
-                .noneMatch(t -> t.worksOn(version()));
+                .anyMatch(technique -> technique.worksOn(version()));
     }
 
-    /** Writes a plan that was carried out as an HTML page, with the progress of its run. */
-    private void writePlanPage(Path plan) throws DrillException {
+    /** Writes an applied plan, with the progress from its journal, as an HTML page. */
+    private void writePlanPage(Path planFile) throws DrillException {
         List<String> arguments =
-                List.of("show", plan.toString(), "--format", "html", "--journal", plan + ".journal.jsonl");
-        writeOutput(plan.getFileName().toString().replace(".yaml", ".html"), shell.runUnrecorded(arguments));
+                List.of("show", planFile.toString(), "--format", "html", "--journal", planFile + ".journal.jsonl");
+        writeOutput(planFile.getFileName().toString().replace(".yaml", ".html"), shell.runUnrecorded(arguments));
     }
 
-    private void writeOutput(String file, DrillShell.CommandResult result) throws DrillException {
+    private void writeOutput(String fileName, CommandResult result) throws DrillException {
         try {
-            Files.writeString(outputDirectory.resolve(file), result.out(), StandardCharsets.UTF_8);
+            Files.writeString(outputDirectory.resolve(fileName), result.out(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new DrillException("The file " + file + " cannot be written.");
+            throw new DrillException("The file " + fileName + " cannot be written.");
         }
     }
 
     /**
-     * Checks the invariants. Under load a single observation can find a replica one message behind, so an invariant counts as broken only when it stays broken for a while. A site that was started by hand has its leaders where elections put them.
+     * Runs {@code verify} until it passes, for up to a minute: under load, a single observation can find a replica one
+     * message behind.
      *
-     * @return whether replicas were behind all the time, which on a busy machine each observation can find under load, so that it must be looked at again without
+     * @return the evidence of the invariants that are still violated, by code
      */
-    private boolean verify(boolean loaded) throws DrillException {
-        List<Integer> expectedExitCodes = List.of(0, ExitCode.DIFFERENT.number());
+    private SortedMap<String, String> findLastingViolations() throws DrillException {
         var violations = new TreeMap<String, String>();
-        DrillShell.poll(VERIFY_RETRY_SECONDS, 0, () -> {
-            DrillShell.CommandResult result =
-                    shell.run("verify", expectedExitCodes, commandLine(List.of("verify"), "--format", "json"));
+        DrillShell.poll(VERIFY_RETRY_TIMEOUT, Duration.ZERO, () -> {
+            CommandResult result = shell.run("verify", verifyCommand(), ExitCode.OK, ExitCode.DIFFERENT);
+            if (!result.hasExitCode(ExitCode.OK, ExitCode.DIFFERENT)) {
+                throw result.toFailure();
+            }
             violations.clear();
-            violations.putAll(CommandOutput.readViolations(result.out())
-                    .filter(f -> expectedExitCodes.contains(result.exitCode()))
-                    .orElseThrow(() -> result.fault(false)));
+            violations.putAll(CommandOutput.readViolations(result.out()).orElseThrow(result::toFailure));
             if (results.wasRefused()) {
+                // The site was started manually, so leaders are wherever elections put them.
                 violations.remove(PREFERRED_LEADERS_INVARIANT);
             }
             if (!violations.isEmpty()) {
@@ -392,35 +423,42 @@ record DrillSession(
             }
             return describeViolations(violations);
         });
-        if (loaded) {
-            mark(Milestone.Kind.VERIFIED);
-        }
-        boolean replicasLagged = loaded && violations.remove(REPLICAS_CURRENT_INVARIANT) != null;
-        violations.forEach((code, evidence) -> results.fault(code + " is broken: " + evidence, true));
-        return replicasLagged;
+        return violations;
+    }
+
+    private List<String> verifyCommand() {
+        return commandLine(List.of("verify"), "--format", "json");
+    }
+
+    private void recordViolations(Map<String, String> violations) {
+        violations.forEach((code, evidence) -> results.recordViolation(code + " is broken: " + evidence));
     }
 
     private static String describeViolations(Map<String, String> violations) {
         return violations.entrySet().stream()
-                .map(e -> e.getKey() + " " + e.getValue())
+                .map(violation -> violation.getKey() + " " + violation.getValue())
                 .collect(Collectors.joining("; "));
     }
 
-    /** Waits until {@code verify} calls those invariants broken that the drill breaks on purpose. */
+    /**
+     * Waits until {@code verify} reports the violations that the script causes on purpose.
+     *
+     * @param isIntended tests the codes of all violated invariants
+     */
     void awaitViolations(Predicate<Set<String>> isIntended) throws DrillException {
         long startNanos = System.nanoTime();
         DrillShell.await(() -> {
-            DrillShell.CommandResult result = shell.runUnrecorded(commandLine(List.of("verify"), "--format", "json"));
+            CommandResult result = shell.runUnrecorded(verifyCommand());
             Optional<SortedMap<String, String>> violations = CommandOutput.readViolations(result.out());
             if (violations.isEmpty()) {
                 return result.summary();
             }
+            String description = describeViolations(violations.get());
             if (!isIntended.test(violations.get().keySet())) {
-                return "`verify` calls other invariants broken than this drill breaks: "
-                        + describeViolations(violations.get());
+                return "`verify` calls other invariants broken than this drill breaks: " + description;
             }
-            shell.recordStage("verify, broken on purpose", result, true, startNanos);
-            shell.report("broken on purpose: " + describeViolations(violations.get()));
+            shell.recordSuccess("verify, broken on purpose", result, startNanos);
+            shell.report("broken on purpose: " + description);
             return "";
         });
     }
@@ -428,12 +466,11 @@ record DrillSession(
     private void audit() throws DrillException {
         List<String> command =
                 commandLine(List.of("lab", "audit"), "--ledger", ledgerFile().toString(), "--format", "json");
-        DrillShell.CommandResult result = shell.run("audit", List.of(0, ExitCode.DIFFERENT.number()), command);
-        AuditOutput auditOutput =
-                CommandOutput.read(AuditOutput.class, result.out()).orElseThrow(() -> result.fault(false));
-        results.recordAudit(auditOutput);
+        CommandResult result = shell.run("audit", command, ExitCode.OK, ExitCode.DIFFERENT);
+        AuditOutput output = CommandOutput.read(AuditOutput.class, result.out()).orElseThrow(result::toFailure);
+        results.recordAudit(output);
         writeOutput("audit.json", result);
-        if (auditOutput.verdict() == AuditReport.Verdict.OPEN) {
+        if (output.verdict() == AuditReport.Verdict.OPEN) {
             throw new DrillException("At the end of the drill, a stream could not be read: " + result.summary());
         }
     }

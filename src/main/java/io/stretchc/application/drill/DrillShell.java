@@ -1,6 +1,7 @@
 package io.stretchc.application.drill;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.drill.report.Stage;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,15 +19,18 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs this program's commands as a person would type them, and records what they said. */
+/** Runs stretchc commands as an operator would type them, and records each as a stage of the drill. */
 final class DrillShell {
     private static final int MAX_KEPT_LINES = 12;
-    private static final int AWAIT_TIMEOUT_SECONDS = 180;
-    private static final long POLL_MILLIS = 500;
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(180);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** Begins the progress lines that a command prints when its output is not a terminal. */
+    private static final String PROGRESS_PREFIX = "waiting: ";
 
     private final Console console;
     private final CommandLineProgram program;
-    private final long start = System.nanoTime();
+    private final long drillStartNanos = System.nanoTime();
     private final List<Stage> stages = new ArrayList<>();
     private final List<Process> children = new CopyOnWriteArrayList<>();
 
@@ -35,40 +40,57 @@ final class DrillShell {
     }
 
     /**
-     * The output and the exit code of a command.
+     * The exit code and the output of a command.
      *
-     * @param arguments the words of its command line; empty for an action without one
+     * @param arguments the command line without the program name; empty for an action that is not a command
      */
     record CommandResult(List<String> arguments, int exitCode, String out, String err) {
-        /** What is said about an action without a command. */
-        static CommandResult ofAction(String text) {
-            return new CommandResult(List.of(), 0, text, "");
+        /** Describes a successful action of the drill that is not a command. */
+        static CommandResult ofAction(String description) {
+            return new CommandResult(List.of(), ExitCode.OK.number(), description, "");
         }
 
-        /** The last lines, without blank lines and without those that only say how long the command still waits. */
+        boolean isSuccess() {
+            return hasExitCode(ExitCode.OK);
+        }
+
+        /** Returns whether the command exited with one of the given codes. */
+        boolean hasExitCode(ExitCode... codes) {
+            return Stream.of(codes).anyMatch(code -> code.number() == exitCode);
+        }
+
+        /** Returns the last lines of the output, without blank lines and progress lines. */
         List<String> lastLines() {
-            List<String> all = (out + "\n" + err)
+            List<String> lines = (out + "\n" + err)
                     .lines()
                     .map(String::strip)
-                    .filter(l -> !l.isEmpty() && !l.startsWith("waiting: "))
+                    .filter(line -> !line.isEmpty() && !line.startsWith(PROGRESS_PREFIX))
                     .toList();
-            return all.subList(Math.max(0, all.size() - MAX_KEPT_LINES), all.size());
+            return lines.subList(Math.max(0, lines.size() - MAX_KEPT_LINES), lines.size());
         }
 
         String summary() {
             return String.join(" ", lastLines());
         }
 
-        /** The fault of a command that did not do what it should. */
-        DrillException fault(boolean broken) {
-            return new DrillException(
-                    "`" + formatCommand(arguments) + "` ended with exit code " + exitCode + ": " + summary(), broken);
+        /** Reports this result as a command that failed. */
+        DrillException toFailure() {
+            return new DrillException(describeExit());
+        }
+
+        /** Reports this result as a violated guarantee. */
+        DrillException toViolation() {
+            return DrillException.violation(describeExit());
+        }
+
+        private String describeExit() {
+            return "`" + formatCommand(arguments) + "` ended with exit code " + exitCode + ": " + summary();
         }
     }
 
-    /** Something that a drill waits for. */
+    /** A condition that a drill waits for. */
     interface Precondition {
-        /** Says what is still missing; empty when nothing is. */
+        /** Describes what is still missing; returns an empty string once the condition holds. */
         String whatIsMissing() throws DrillException, QueryFault;
     }
 
@@ -76,45 +98,54 @@ final class DrillShell {
         return List.copyOf(stages);
     }
 
+    /** Prints a line of the drill's log, with the time since the drill began. */
     void report(String text) {
-        String line = String.format(Locale.ROOT, "[%6.1f s] %s", (System.nanoTime() - start) / 1e9, text);
-        if (text.startsWith("$ ")) {
-            console.err().println(line); // whole, so that it can be copied
-        } else {
-            console.say(line);
-        }
+        console.say(withElapsedTime(text));
         console.err().flush();
         console.waits(text);
     }
 
-    /** Says what a command that runs waits for: the last line that it wrote. */
+    /** Prints a command line to the drill's log. It is never wrapped, so that it can be copied. */
+    void reportCommand(String commandLine) {
+        String text = "$ " + commandLine;
+        console.err().println(withElapsedTime(text));
+        console.err().flush();
+        console.waits(text);
+    }
+
+    private String withElapsedTime(String text) {
+        return String.format(Locale.ROOT, "[%6.1f s] %s", (System.nanoTime() - drillStartNanos) / 1e9, text);
+    }
+
+    /** Shows the last line that a running command has written as the progress of the drill. */
     void showProgress(Supplier<String> output, List<String> arguments) {
         console.waits(() -> {
             List<String> lines = output.get().lines().toList();
-            return lines.isEmpty()
-                    ? formatCommand(arguments)
-                    : lines.get(lines.size() - 1).replaceFirst("^ *(waiting: )?", "");
+            if (lines.isEmpty()) {
+                return formatCommand(arguments);
+            }
+            return lines.get(lines.size() - 1).replaceFirst("^ *(" + PROGRESS_PREFIX + ")?", "");
         });
     }
 
-    /** Runs a command in this process; an exit code other than 0 ends the drill. */
-    void runOrFail(String name, List<String> arguments) throws DrillException {
-        CommandResult result = run(name, List.of(0), arguments);
-        if (result.exitCode() != 0) {
-            throw result.fault(false);
+    /** Runs a command in this process, and ends the drill unless it succeeds. */
+    void runOrFail(String stageName, List<String> arguments) throws DrillException {
+        CommandResult result = run(stageName, arguments, ExitCode.OK);
+        if (!result.isSuccess()) {
+            throw result.toFailure();
         }
     }
 
-    /** Runs a command in this process. */
-    CommandResult run(String name, List<Integer> expectedExitCodes, List<String> arguments) {
-        report("$ " + formatCommand(arguments));
+    /** Runs a command in this process. Its stage is reported as failed unless it exits with an expected code. */
+    CommandResult run(String stageName, List<String> arguments, ExitCode... expected) {
+        reportCommand(formatCommand(arguments));
         long startNanos = System.nanoTime();
         CommandResult result = runUnrecorded(arguments);
-        recordStage(name, result, expectedExitCodes.contains(result.exitCode()), startNanos);
+        recordStage(stageName, result, result.hasExitCode(expected), startNanos);
         return result;
     }
 
-    /** Runs a command in this process without recording it. */
+    /** Runs a command in this process, without a line in the log or a stage in the report. */
     CommandResult runUnrecorded(List<String> arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
@@ -124,29 +155,34 @@ final class DrillShell {
         return new CommandResult(arguments, exitCode, out.toString(), err.toString());
     }
 
-    /** Records what was done since a moment of {@link System#nanoTime}. */
-    void recordStage(String name, CommandResult result, boolean asExpected, long startNanos) {
-        List<String> line = result.arguments().isEmpty()
+    /** Records a stage that went as expected and began at the given {@link System#nanoTime}. */
+    void recordSuccess(String stageName, CommandResult result, long startNanos) {
+        recordStage(stageName, result, /* asExpected= */ true, startNanos);
+    }
+
+    /** Records a stage that began at the given {@link System#nanoTime} and ends now. */
+    void recordStage(String stageName, CommandResult result, boolean asExpected, long startNanos) {
+        List<String> command = result.arguments().isEmpty()
                 ? List.of()
                 : Stream.concat(Stream.of("stretchc"), result.arguments().stream())
                         .toList();
-        stages.add(new Stage(
-                name, line, result.exitCode(), asExpected, System.nanoTime() - startNanos, result.lastLines()));
+        long nanos = System.nanoTime() - startNanos;
+        stages.add(new Stage(stageName, command, result.exitCode(), asExpected, nanos, result.lastLines()));
     }
 
     /**
-     * Starts a command in a process of its own; its output is appended to a file.
+     * Starts a command in a new Java process, and appends its output to a log file.
      *
-     * @param wrapper another program by way of which it starts, and its words; empty without one
+     * @param wrapper a command that starts the process, such as {@code ip netns exec NAME}; may be empty
      */
     Process startProcess(Path log, List<String> wrapper, List<String> arguments) throws DrillException {
-        var line = new ArrayList<>(wrapper);
-        line.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
-        line.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        line.addAll(List.of("-cp", System.getProperty("java.class.path", "")));
-        line.add(program.mainClass().getName());
-        line.addAll(arguments);
-        var builder = new ProcessBuilder(line)
+        var command = new ArrayList<>(wrapper);
+        command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path", "")));
+        command.add(program.mainClass().getName());
+        command.addAll(arguments);
+        var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(console.environment());
@@ -160,7 +196,7 @@ final class DrillShell {
         }
     }
 
-    /** Ends every process that this object started. */
+    /** Kills every process that {@link #startProcess} started. */
     void killChildren() {
         children.forEach(Process::destroyForcibly);
     }
@@ -169,17 +205,17 @@ final class DrillShell {
         return "stretchc " + arguments.stream().map(ShownWord::of).collect(Collectors.joining(" "));
     }
 
-    /** Repeats a check until nothing is missing; after some minutes, that ends the drill. */
+    /** Waits until a condition holds, and ends the drill if it does not within three minutes. */
     static void await(Precondition precondition) throws DrillException {
-        String missing = poll(AWAIT_TIMEOUT_SECONDS, POLL_MILLIS, precondition);
+        String missing = poll(AWAIT_TIMEOUT, POLL_INTERVAL, precondition);
         if (!missing.isEmpty()) {
-            throw new DrillException("The drill waited " + AWAIT_TIMEOUT_SECONDS + " s in vain: " + missing + ".");
+            throw new DrillException("The drill waited " + AWAIT_TIMEOUT.toSeconds() + " s in vain: " + missing + ".");
         }
     }
 
-    /** Repeats a check until nothing is missing or the time is over; returns what is missing then. */
-    static String poll(int timeoutSeconds, long intervalMillis, Precondition precondition) throws DrillException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+    /** Waits until a condition holds or the time is up. Returns what is still missing, or an empty string. */
+    static String poll(Duration timeout, Duration interval, Precondition precondition) throws DrillException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             String missing;
             try {
@@ -190,29 +226,29 @@ final class DrillShell {
             if (missing.isEmpty() || System.nanoTime() > deadline) {
                 return missing;
             }
-            pause(intervalMillis);
+            pause(interval);
         }
     }
 
-    static void pause(long millis) throws DrillException {
+    static void pause(Duration time) throws DrillException {
         try {
-            Thread.sleep(millis);
+            Thread.sleep(time.toMillis());
         } catch (InterruptedException e) {
             throw interrupted();
         }
     }
 
-    /** Waits until a process ends by itself; one that takes too long is killed. */
-    static int awaitExit(Process process, String name, long timeoutMinutes) throws DrillException {
+    /** Returns the exit code of a process. If it does not exit in time, kills it and ends the drill. */
+    static int awaitExit(Process process, String name, Duration timeout) throws DrillException {
         try {
-            if (process.waitFor(timeoutMinutes, TimeUnit.MINUTES)) {
+            if (process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 return process.exitValue();
             }
         } catch (InterruptedException e) {
             throw interrupted();
         }
         process.destroyForcibly();
-        throw new DrillException("`" + name + "` did not end within " + timeoutMinutes + " minutes.");
+        throw new DrillException("`" + name + "` did not end within " + timeout.toMinutes() + " minutes.");
     }
 
     private static DrillException interrupted() {

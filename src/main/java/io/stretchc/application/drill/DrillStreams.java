@@ -1,37 +1,28 @@
 package io.stretchc.application.drill;
 
-import io.stretchc.cluster.observe.JetStreamError;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.observe.ClusterQuery.Reply;
+import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.drill.codec.StreamDraft;
 import io.stretchc.drill.random.RandomDrillStream;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/**
- * The streams that a drill loads besides those of the load itself: the declared streams, and one that has most of its copies in the other sites, so that the drill sees clients of both kinds.
- */
+/** Creates and edits the streams of a drill, other than those that {@code lab load} creates itself. */
 record DrillStreams(DrillSession session) {
-    /** The configuration in the answer about a stream, around its number of replicas. */
-    private static final Pattern CONFIG =
-            Pattern.compile("\"config\":(\\{.*?\"num_replicas\":)(\\d+)(.*?\\}),\"created\"", Pattern.DOTALL);
-
-    /** The error code of a name that is in use with another configuration, which defaults make of the same one. */
-    private static final String NAME_IN_USE = "/10058";
-
     /**
-     * Creates the streams that are missing; returns the names of all.
-     *
-     * @param inTheSite whether one of them is to live only in the site that will be lost
-     * @param settings settings of that one that are true, such as {@code allow_atomic}
+     * Returns the declared streams that the load can publish to. If the topology has a suitable placement, this also
+     * creates and returns a stream that keeps its quorum without the target site, so that the report shows both cases.
      */
-    List<String> create(boolean inTheSite, String... settings) throws DrillException {
+    List<String> createDefaults() throws DrillException {
         DrillTarget target = session.target();
         var names = new ArrayList<String>();
         for (StreamSpec spec : session.topology().source().streams()) {
@@ -45,42 +36,51 @@ record DrillStreams(DrillSession session) {
                 && !target.majorityElsewhereTags().isEmpty()) {
             names.addAll(create(List.of(RandomDrillStream.log("DRILL_MOST", 3, target.majorityElsewhereTags()))));
         }
-        if (inTheSite) {
-            int replicas = Math.min(3, target.servers().size());
-            names.addAll(create(
-                    List.of(RandomDrillStream.log("DRILL_LOST", replicas, List.of(findExclusiveSiteTag()))), settings));
-        }
         return names;
     }
 
-    /** Finds a tag that all servers of the site have and no other server has. */
+    /**
+     * Does what {@link #createDefaults} does, and adds a stream with all its replicas in the target site.
+     *
+     * @param enabledSettings boolean settings to enable on that stream, such as {@code allow_atomic}
+     */
+    List<String> createWithSiteLocalStream(String... enabledSettings) throws DrillException {
+        var names = new ArrayList<>(createDefaults());
+        int replicas = Math.min(3, session.target().servers().size());
+        var siteLocal = RandomDrillStream.log("DRILL_LOST", replicas, List.of(findExclusiveSiteTag()));
+        names.addAll(create(List.of(siteLocal), enabledSettings));
+        return names;
+    }
+
+    /** Finds a tag that all servers of the target site have, and no other server has. */
     private String findExclusiveSiteTag() throws DrillException {
         List<ServerModel> voters = session.topology().backbone().voters();
+        List<ServerName> siteServers = session.target().servers();
         return voters.stream()
-                .flatMap(v -> v.tags().stream())
+                .flatMap(voter -> voter.tags().stream())
                 .sorted()
-                .filter(t -> voters.stream()
-                        .allMatch(v -> v.tags().contains(t)
-                                == session.target().servers().contains(v.name())))
+                .filter(tag -> voters.stream().allMatch(v -> v.tags().contains(tag) == siteServers.contains(v.name())))
                 .findFirst()
                 .orElseThrow(() -> new DrillException(
                         "No stream can live in the site alone: its servers have no tag in common that no other server"
                                 + " has."));
     }
 
-    /** Creates those of these streams that the topology does not declare, with these settings; returns the names of those to load. */
-    List<String> create(List<RandomDrillStream> streams, String... settings) throws DrillException {
+    /** Creates the streams that do not exist yet, and their consumers. Returns the names of those to publish to. */
+    List<String> create(List<RandomDrillStream> streams, String... enabledSettings) throws DrillException {
         if (session.cluster().loadAccountCredentials() == null) {
             throw new DrillException("The topology has no account in which streams can be created.");
         }
         for (RandomDrillStream stream : streams) {
-            if (!config(stream.name()).find()) {
+            if (readConfig(stream.name()).isEmpty()) {
                 requestUntilAccepted(
-                        "STREAM.CREATE." + stream.name(), StreamDraft.streamRequest(stream, stream.tags(), settings));
+                        "STREAM.CREATE." + stream.name(),
+                        StreamDraft.streamRequest(stream, stream.tags(), enabledSettings));
             }
             if (stream.consumer() != RandomDrillStream.Consumer.NONE) {
                 requestUntilAccepted(
-                        "CONSUMER.DURABLE.CREATE." + stream.name() + ".C", StreamDraft.consumerRequest(stream));
+                        "CONSUMER.DURABLE.CREATE." + stream.name() + "." + StreamDraft.CONSUMER_NAME,
+                        StreamDraft.consumerRequest(stream));
             }
         }
         return streams.stream()
@@ -89,51 +89,62 @@ record DrillStreams(DrillSession session) {
                 .toList();
     }
 
-    /** A request without an answer may have been carried out: the stream then exists when it is sent again. */
-    private void requestUntilAccepted(String api, String request) throws DrillException {
+    /**
+     * Repeats a create request until it succeeds. A request without a response may have been executed. Its repetition then
+     * fails with "name in use", because the server has added defaults to the configuration, and that counts as success.
+     */
+    private void requestUntilAccepted(String api, String payload) throws DrillException {
         DrillShell.await(() -> {
-            String answer = session.cluster().request(api, request);
-            String fault = answer.isEmpty()
-                    ? "no server answers"
-                    : JetStreamError.in(answer)
-                            .filter(e -> !e.contains(NAME_IN_USE))
-                            .orElse("");
-            return fault.isEmpty() ? "" : "the request " + api + " failed: " + fault;
+            Reply reply = session.cluster().request(api, payload);
+            if (!(reply instanceof Reply.Answer)) {
+                return "the request " + api + " failed: no server answers";
+            }
+            return reply.error()
+                    .filter(error -> !error.is(ErrorCode.STREAM_NAME_IN_USE))
+                    .map(error -> "the request " + api + " failed: " + error.text())
+                    .orElse("");
         });
     }
 
     /**
-     * Gives undeclared streams back the replicas that a recovery took from them, as its plan asks for; returns whether all have
-     * them.
+     * Scales undeclared streams back up after a recovery has scaled them down, which the plan leaves to the operator.
+     *
+     * @return whether all streams had their replicas already
      */
     boolean restoreReplicas(List<RandomDrillStream> streams, ClusterSnapshot snapshot) throws DrillException {
-        boolean all = true;
-        for (RandomDrillStream stream :
-                streams.stream().filter(s -> !s.declared()).toList()) {
-            Optional<StreamConfig> has = snapshot.streams().stream()
-                    .filter(s -> s.name().equals(stream.name()))
+        boolean allRestored = true;
+        for (RandomDrillStream stream : streams) {
+            Optional<StreamConfig> scaledDown = snapshot.streams().stream()
+                    .filter(state -> state.name().equals(stream.name()))
                     .map(StreamState::config)
-                    .filter(c -> c.replicas() > 0 && c.replicas() < stream.replicas())
+                    .filter(config -> config.replicas() > 0 && config.replicas() < stream.replicas())
                     .findFirst();
-            if (has.isPresent()) {
-                all = false;
-                List<String> tags = has.get().placementTags();
-                session.cluster().request("STREAM.UPDATE." + stream.name(), StreamDraft.streamRequest(stream, tags));
+            if (!stream.declared() && scaledDown.isPresent()) {
+                allRestored = false;
+                String update =
+                        StreamDraft.streamRequest(stream, scaledDown.get().placementTags());
+                session.cluster().request("STREAM.UPDATE." + stream.name(), update);
             }
         }
-        return all;
+        return allRestored;
     }
 
-    /** Gives a stream another number of replicas, and leaves its other settings, as {@code nats stream edit} does. */
+    /** Changes the number of replicas of a stream and keeps its other settings, as {@code nats stream edit} does. */
     void changeReplicas(String stream) throws DrillException {
-        Matcher config = config(stream);
-        if (config.find()) {
-            String replicas = config.group(2).equals("1") ? "3" : "2";
-            session.cluster().request("STREAM.UPDATE." + stream, config.group(1) + replicas + config.group(3));
+        Optional<ParsedStreamConfig> config = readConfig(stream);
+        if (config.isPresent()) {
+            int replicas = config.get().replicas() == 1 ? 3 : 2;
+            session.cluster()
+                    .request(
+                            "STREAM.UPDATE." + stream,
+                            config.get().withReplicas(replicas).toJson());
         }
     }
 
-    private Matcher config(String stream) throws DrillException {
-        return CONFIG.matcher(session.cluster().request("STREAM.INFO." + stream, ""));
+    /** Returns the configuration of a stream; empty if it does not exist or no server responds. */
+    private Optional<ParsedStreamConfig> readConfig(String stream) throws DrillException {
+        JsonNode config =
+                session.cluster().request("STREAM.INFO." + stream, "").tree().path("config");
+        return config.isObject() ? Optional.of(ParsedStreamConfig.from(config)) : Optional.empty();
     }
 }

@@ -13,12 +13,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The site that a drill loses, and the streams that it loads.
+ * The site that a drill disrupts, and where it places its streams.
  *
  * @param servers the voters of the site
- * @param minorityElsewhereTags the tags of the placement with the fewest copies elsewhere, but at least one; empty when there is no such placement
- * @param majorityElsewhereTags the tags of the placement with the most copies elsewhere
- * @param account the account of the load's streams; empty when there is only one
+ * @param minorityElsewhereTags the tags of the stretched placement with the fewest servers outside the site; empty if no
+ *     placement is stretched
+ * @param majorityElsewhereTags the tags of the stretched placement with the most servers outside the site; empty if fewer
+ *     than two placements are stretched
+ * @param account the account of the load's streams; empty if the topology has none
  */
 record DrillTarget(
         SiteName site,
@@ -27,57 +29,72 @@ record DrillTarget(
         List<String> majorityElsewhereTags,
         Optional<String> account) {
     /**
-     * Chooses the stage in a topology; empty when the site does not exist or is the only one.
+     * Chooses the target in a topology; empty if the site does not exist or is the only one.
      *
-     * @param requestedSite the site, or the sites and servers that are lost together, joined by commas
+     * @param requestedSite a site, or sites and servers that fail together, joined by commas; null for the default
      */
     static Optional<DrillTarget> of(ResolvedTopology declared, @Nullable String requestedSite) {
         ResolvedTopology topology =
                 requestedSite == null ? declared : FailureScope.in(declared, new SiteName(requestedSite));
         List<Site> sites = topology.source().sites();
-        Optional<Site> lost = sites.stream()
-                .filter(s -> requestedSite == null
-                        ? s.preferredLeader()
-                        : s.name().text().equals(requestedSite))
-                .findFirst()
-                .or(() -> requestedSite != null || sites.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(sites.get(sites.size() - 1)));
-        if (lost.isEmpty() || sites.size() < 2) {
+        if (sites.size() < 2) {
             return Optional.empty();
         }
-        SiteName site = lost.get().name();
+        return chooseSite(sites, requestedSite).map(site -> forSite(topology, site.name()));
+    }
+
+    /** The default is the preferred site of leaders, or else the last site. */
+    private static Optional<Site> chooseSite(List<Site> sites, @Nullable String requestedSite) {
+        if (requestedSite != null) {
+            return sites.stream()
+                    .filter(site -> site.name().text().equals(requestedSite))
+                    .findFirst();
+        }
+        return sites.stream()
+                .filter(Site::preferredLeader)
+                .findFirst()
+                .or(() -> Optional.of(sites.get(sites.size() - 1)));
+    }
+
+    private static DrillTarget forSite(ResolvedTopology topology, SiteName site) {
         List<Placement> stretched = topology.source().placements().stream()
-                .filter(p -> countServersOutside(topology, p, site) > 0
-                        && topology.backbone().matching(p.tags()).size() >= 3
-                        && topology.backbone().matching(p.tags()).size() > countServersOutside(topology, p, site))
-                .sorted(Comparator.comparingLong((Placement p) -> countServersOutside(topology, p, site))
-                        .thenComparing(p -> p.name().text()))
+                .filter(placement -> isStretched(topology, placement, site))
+                .sorted(Comparator.comparingLong(
+                                (Placement placement) -> countServersOutside(topology, placement, site))
+                        .thenComparing(placement -> placement.name().text()))
                 .toList();
-        return Optional.of(new DrillTarget(
+        List<ServerName> voters = topology.backbone().voters().stream()
+                .filter(voter -> site.equals(voter.site()))
+                .map(ServerModel::name)
+                .toList();
+        return new DrillTarget(
                 site,
-                topology.backbone().voters().stream()
-                        .filter(s -> site.equals(s.site()))
-                        .map(ServerModel::name)
-                        .toList(),
+                voters,
                 stretched.isEmpty() ? List.of() : stretched.get(0).tags(),
                 stretched.size() < 2
                         ? List.of()
                         : stretched.get(stretched.size() - 1).tags(),
-                chooseAccount(topology)));
+                chooseAccount(topology));
     }
 
-    /** Chooses the account of the declared streams, else the first one that is not the system account; empty when there is no choice. */
+    /** Chooses the account of the first declared stream, or else the first account other than the system account. */
     static Optional<String> chooseAccount(ResolvedTopology topology) {
         return topology.source().streams().stream()
-                .map(s -> s.account().text())
+                .map(stream -> stream.account().text())
                 .findFirst()
                 .or(() -> topology.backbone().access().served().stream().findFirst());
     }
 
+    /** Returns whether a placement can hold three replicas, and has servers both inside and outside the site. */
+    private static boolean isStretched(ResolvedTopology topology, Placement placement, SiteName site) {
+        int matching = topology.backbone().matching(placement.tags()).size();
+        long outside = countServersOutside(topology, placement, site);
+        return matching >= 3 && outside > 0 && outside < matching;
+    }
+
     private static long countServersOutside(ResolvedTopology topology, Placement placement, SiteName site) {
         return topology.backbone().matching(placement.tags()).stream()
-                .filter(s -> !site.equals(s.site()))
+                .filter(server -> !site.equals(server.site()))
                 .count();
     }
 }

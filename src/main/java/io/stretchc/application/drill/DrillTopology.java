@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** The topology file of a drill, which changes on the way. Each change is a further file beside the results. */
+/** Tracks the current topology file of a drill. Each edit is written to a new file in the output directory. */
 final class DrillTopology {
     private final Console console;
     private final String originalFile;
@@ -29,17 +29,15 @@ final class DrillTopology {
         this.outputDirectory = outputDirectory;
     }
 
-    /** The file, as a user would name it. */
+    /** Returns the current file, as it is written on a command line. */
     String file() {
         return file;
     }
 
-    /** Goes on with another file of the user. */
     void use(String otherFile) {
         file = otherFile;
     }
 
-    /** Goes on with the file that the user named first. */
     void useOriginal() {
         file = originalFile;
     }
@@ -62,19 +60,19 @@ final class DrillTopology {
         return true;
     }
 
-    /** The same as somebody does who checks the result, and goes on without it if {@code validate} finds an error. */
+    /** Edits the topology, but discards the edit if {@code validate} rejects it. Returns whether the edit is in use. */
     boolean editIfValid(Consumer<TopologyDraft> change, DrillShell shell) throws DrillException {
         String previousFile = file;
         if (!edit(change)) {
             return false;
         }
         DrillShell.CommandResult result =
-                shell.run("validate", List.of(0, ExitCode.INVALID.number()), List.of("validate", file));
-        if (result.exitCode() != 0) {
+                shell.run("validate", List.of("validate", file), ExitCode.OK, ExitCode.INVALID);
+        if (!result.isSuccess()) {
             shell.report(result.summary());
             file = previousFile;
         }
-        return result.exitCode() == 0;
+        return result.isSuccess();
     }
 
     private SourceNode parse() {

@@ -1,12 +1,14 @@
 package io.stretchc.application.drill;
 
+import io.stretchc.application.drill.DrillResults.Disks;
+import io.stretchc.application.drill.DrillShell.CommandResult;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.resolve.Role;
 import io.stretchc.drill.codec.StreamDraft;
 import io.stretchc.drill.random.InjectedFault;
+import io.stretchc.drill.random.InjectedFault.Kind;
 import io.stretchc.drill.random.RandomDrill;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.Processes;
@@ -14,48 +16,46 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Lets the troubles of a night strike while {@code apply} runs, each when its share of the plan's steps is done. */
+/**
+ * Injects the faults of one phase of a random drill while {@code apply} runs. Each fault is injected once the journal
+ * shows that its share of the plan's steps is done.
+ */
 final class FaultInjector implements DrillApply.Supervisor {
-    private static final long POLL_MILLIS = 100;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final int MAX_LAB_ATTEMPTS = 50;
 
-    /** A lost server may be removed, stood in for or stopped by the plan at any moment. */
-    private static final List<Integer> TOLERATED_EXIT_CODES = List.of(0, 1, 3, 4, 5, 6);
-
-    /** What ends with another change of the lab. */
-    private static final List<InjectedFault.Kind> KINDS_TO_UNDO =
-            List.of(InjectedFault.Kind.FULL_DISK, InjectedFault.Kind.LATE_RETURN, InjectedFault.Kind.LOSE_SITE);
+    /** The faults that the injector must undo when their time is up. A paused server resumes by itself. */
+    private static final Set<Kind> KINDS_TO_UNDO = Set.of(Kind.FULL_DISK, Kind.LATE_RETURN, Kind.LOSE_SITE);
 
     private final DrillSession session;
+    private final RandomDrill drill;
     private final List<InjectedFault> pending;
     private final List<ActiveFault> active = new ArrayList<>();
-    private final RandomDrill drill;
     private int planSteps = 1;
     private long lastFaultEndNanos = System.nanoTime();
-    private boolean hasLostSite;
+    private boolean siteLost;
 
-    FaultInjector(DrillSession session, RandomDrill drill, boolean wayBack) {
-        this.session = session;
-        this.drill = drill;
-        this.pending = new ArrayList<>(drill.faults().stream()
-                .filter(t -> t.inSecondPhase() == wayBack)
-                .toList());
-    }
-
-    /** Returns whether a site was lost. */
-    boolean hasLostSite() {
-        return hasLostSite;
-    }
-
-    /** A trouble that ends with another change of the lab, and when it does. */
+    /** A fault that must be undone at the given {@link System#nanoTime}. */
     private record ActiveFault(InjectedFault fault, long endNanos) {}
 
-    /** Counts progress by the steps of this plan. */
+    FaultInjector(DrillSession session, RandomDrill drill, InjectedFault.Phase phase) {
+        this.session = session;
+        this.drill = drill;
+        this.pending = new ArrayList<>(
+                drill.faults().stream().filter(fault -> fault.phase() == phase).toList());
+    }
+
+    boolean hasLostSite() {
+        return siteLost;
+    }
+
     void trackProgressOf(Plan plan) {
         planSteps = Math.max(1, plan.steps().size());
     }
@@ -71,7 +71,7 @@ final class FaultInjector implements DrillApply.Supervisor {
             for (InjectedFault fault : List.copyOf(pending)) {
                 if (completedSteps * 100 >= (long) fault.progressPercent() * planSteps) {
                     pending.remove(fault);
-                    if (fault.kind() == InjectedFault.Kind.KILL_APPLY) {
+                    if (fault.kind() == Kind.KILL_APPLY) {
                         DrillApply.kill(process);
                         return true;
                     }
@@ -79,154 +79,166 @@ final class FaultInjector implements DrillApply.Supervisor {
                 }
             }
             undoExpired();
-            DrillShell.pause(POLL_MILLIS);
+            DrillShell.pause(POLL_INTERVAL);
         }
         return false;
     }
 
     /**
-     * Lets those strike whose moment was missed, because the last steps were quick or there was nothing to do, and waits until all of them are over.
+     * Injects the faults whose moment was missed, because the last steps were quick or there was no plan, and waits until
+     * all faults have ended.
      *
-     * @return whether there were any
+     * @return whether any were missed
      */
     boolean injectRemaining() throws DrillException {
         boolean anyPending = !pending.isEmpty();
         for (InjectedFault fault : pending) {
-            if (fault.kind() != InjectedFault.Kind.KILL_APPLY) {
+            if (fault.kind() != Kind.KILL_APPLY) {
                 inject(fault);
             }
         }
         pending.clear();
         while (System.nanoTime() < lastFaultEndNanos) {
-            DrillShell.pause(POLL_MILLIS);
+            DrillShell.pause(POLL_INTERVAL);
         }
         undoExpired();
         return anyPending;
     }
 
     private void inject(InjectedFault fault) throws DrillException {
-        session.shell().report("trouble: " + fault.title(drill.plannedChange()));
+        session.shell().report("trouble: " + drill.describe(fault));
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(fault.durationSeconds());
-        lastFaultEndNanos = fault.kind() == InjectedFault.Kind.LOSE_SITE
-                ? lastFaultEndNanos
-                : Math.max(lastFaultEndNanos, endNanos);
+        if (fault.kind() != Kind.LOSE_SITE) { // The operator must deal with a lost site, not wait for it.
+            lastFaultEndNanos = Math.max(lastFaultEndNanos, endNanos);
+        }
         String target = fault.target();
         switch (fault.kind()) {
             case KILL_APPLY -> throw new IllegalArgumentException("there is no process to kill");
-            case PAUSE -> pause(fault);
-            case RESTART -> restart(target, false);
-            case WIPE -> restart(target, true, "wipe");
-            case FULL_DISK -> restart(target, false, "fill");
+            case PAUSE -> pauseServer(fault);
+            case RESTART -> restart(target, Disks.KEPT, () -> {});
+            case WIPE -> restart(target, Disks.LOST, () -> runLabCommand("wipe", target));
+            case FULL_DISK -> restart(target, Disks.KEPT, () -> runLabCommand("fill", target));
             case LATE_RETURN -> runLabCommand("start", target, "--no-wait");
-            case CREATE_STREAM ->
-                session.cluster()
-                        .request(
-                                "STREAM.CREATE." + target,
-                                StreamDraft.streamRequest(RandomDrill.idleStream(target), List.of()));
+            case CREATE_STREAM -> createIdleStream(target);
             case DELETE_STREAM -> session.cluster().request("STREAM.DELETE." + target, "");
             case LOSE_SITE -> loseSite(target);
-            case MOVE_LEADERS -> {
-                DrillCluster cluster = session.cluster();
-                cluster.request("META.LEADER.STEPDOWN", "");
-                drill.streams().forEach(s -> cluster.request("STREAM.LEADER.STEPDOWN." + s.name(), ""));
-            }
+            case MOVE_LEADERS -> stepDownAllLeaders();
             case EDIT_STREAM -> session.streams().changeReplicas(target);
-            case REMOVE_PEER -> removePeer(target);
+            case REMOVE_PEER -> removeFollower(target);
         }
         if (KINDS_TO_UNDO.contains(fault.kind()) && fault.durationSeconds() > 0) {
             active.add(new ActiveFault(fault, endNanos));
         }
     }
 
+    /** Undoes the faults whose time is up: frees a full disk, starts a lost site, or kills a server that returned. */
+    void undoExpired() throws DrillException {
+        for (ActiveFault candidate : List.copyOf(active)) {
+            if (System.nanoTime() >= candidate.endNanos()) {
+                active.remove(candidate);
+                undo(candidate.fault());
+            }
+        }
+    }
+
+    private void undo(InjectedFault fault) throws DrillException {
+        String target = fault.target();
+        switch (fault.kind()) {
+            case FULL_DISK -> restart(target, Disks.KEPT, () -> runLabCommand("fill", target, "--undo"));
+            case LOSE_SITE -> runLabCommand("start", target, "--no-wait");
+            case LATE_RETURN -> kill(target, Disks.KEPT, () -> {});
+            default -> throw new IllegalArgumentException("nothing to undo for " + fault.kind());
+        }
+    }
+
+    private void createIdleStream(String name) throws DrillException {
+        String request = StreamDraft.streamRequest(RandomDrill.idleStream(name), List.of());
+        session.cluster().request("STREAM.CREATE." + name, request);
+    }
+
+    private void stepDownAllLeaders() throws DrillException {
+        DrillCluster cluster = session.cluster();
+        cluster.stepDownMetaLeader();
+        drill.streams().forEach(stream -> cluster.request("STREAM.LEADER.STEPDOWN." + stream.name(), ""));
+    }
+
     private void loseSite(String site) throws DrillException {
-        hasLostSite = true;
+        siteLost = true;
         ClusterSnapshot before = session.observe();
-        List<ServerName> lostServers = session.labState().servers().stream()
-                .filter(s -> s.role() == Role.SERVER && s.place().equals(site))
-                .map(LocalServer::name)
-                .toList();
+        List<ServerName> lostServers = session.labServersIn(site);
         runLabCommand("kill", site);
         if (drill.disksWiped()) {
             runLabCommand("wipe", site);
         }
-        session.recordServerLoss(before, lostServers, drill.permanentLoss());
+        session.recordServerLoss(before, lostServers, drill.permanentLoss() ? Disks.LOST : Disks.KEPT);
     }
 
-    /** Removes a replica that does not lead, as long as two others have everything. */
-    private void removePeer(String stream) throws DrillException {
+    /** Removes a follower from a stream, provided that two current replicas remain. */
+    private void removeFollower(String streamName) throws DrillException {
         DrillCluster cluster = session.cluster();
-        for (StreamState s : session.observe().streams()) {
-            List<Member> current = s.members().stream().filter(Member::keepsUp).toList();
-            if (s.name().equals(stream) && current.size() > 2) {
+        for (StreamState stream : session.observe().streams()) {
+            ServerName leader = stream.now().leader();
+            List<Member> current =
+                    stream.members().stream().filter(Member::keepsUp).toList();
+            if (stream.name().equals(streamName) && leader != null && current.size() > 2) {
                 current.stream()
-                        .filter(m -> s.now().leader() != null && !m.is(s.now().leader()))
+                        .filter(member -> !member.is(leader))
                         .findFirst()
-                        .ifPresent(m ->
-                                cluster.request("STREAM.PEER.REMOVE." + stream, "{\"peer\":\"" + m.label() + "\"}"));
+                        .ifPresent(follower -> cluster.removeStreamPeer(streamName, follower.label()));
             }
         }
     }
 
-    /** Kills a server, changes its disk if there is an action for it, and starts it again. */
-    private void restart(String server, boolean wiped, String... disk) throws DrillException {
-        ClusterSnapshot before = session.observe();
-        runLabCommand("kill", server);
-        if (disk.length > 0) {
-            runLabCommand(disk[0], server, Arrays.copyOfRange(disk, 1, disk.length));
-        }
-        session.recordServerLoss(before, List.of(new ServerName(server)), wiped);
+    /** What is done to the disk of a server while it is down. */
+    private interface DiskAction {
+        void run() throws DrillException;
+    }
+
+    private void restart(String server, Disks disks, DiskAction whileDown) throws DrillException {
+        kill(server, disks, whileDown);
         runLabCommand("start", server, "--no-wait");
     }
 
-    /** Changes the lab, as soon as {@code apply} does not change it. What it says is no fault: the plan may have removed the server, or stood in for it. */
+    private void kill(String server, Disks disks, DiskAction whileDown) throws DrillException {
+        ClusterSnapshot before = session.observe();
+        runLabCommand("kill", server);
+        whileDown.run();
+        session.recordServerLoss(before, List.of(new ServerName(server)), disks);
+    }
+
+    /**
+     * Runs a {@code lab} command, and retries it while {@code apply} holds the lab's lock. A failure does not fail the
+     * drill, because the plan may have removed or stopped the server, or started a stand-in for it.
+     */
     private void runLabCommand(String action, String server, String... options) throws DrillException {
         var arguments = new ArrayList<>(List.of("lab", action, server, "--lab", session.labName()));
         arguments.addAll(List.of(options));
-        DrillShell.CommandResult result;
+        ExitCode[] tolerated =
+                EnumSet.complementOf(EnumSet.of(ExitCode.USAGE, ExitCode.BUG)).toArray(ExitCode[]::new);
+        CommandResult result;
         int attempts = 0;
         do {
-            result = session.shell().run("trouble", TOLERATED_EXIT_CODES, arguments);
-            DrillShell.pause(POLL_MILLIS);
+            result = session.shell().run("trouble", arguments, tolerated);
+            DrillShell.pause(POLL_INTERVAL);
             attempts++;
-        } while (result.exitCode() == ExitCode.REFUSED.number() && attempts < MAX_LAB_ATTEMPTS);
-        if (result.exitCode() != 0) {
+        } while (result.hasExitCode(ExitCode.REFUSED) && attempts < MAX_LAB_ATTEMPTS);
+        if (!result.isSuccess()) {
             session.shell().report(result.summary());
         }
     }
 
-    /** Ends the troubles whose time is over: stops lost servers that returned, starts a site again, gives full disks room. */
-    void undoExpired() throws DrillException {
-        for (ActiveFault expired : List.copyOf(active)) {
-            if (System.nanoTime() >= expired.endNanos()) {
-                active.remove(expired);
-                String target = expired.fault().target();
-                switch (expired.fault().kind()) {
-                    case FULL_DISK -> restart(target, false, "fill", "--undo");
-                    case LOSE_SITE -> runLabCommand("start", target, "--no-wait");
-                    default -> {
-                        ClusterSnapshot before = session.observe();
-                        runLabCommand("kill", target);
-                        session.recordServerLoss(before, List.of(new ServerName(target)), false);
-                    }
-                }
-            }
-        }
-    }
-
-    /** A shell wakes the server up again, so that it does not stay asleep when the drill ends early. */
-    private void pause(InjectedFault fault) throws DrillException {
-        for (LocalServer server : session.labState().servers()) {
-            ProcessHandle process = server.name().text().equals(fault.target())
-                    ? Processes.of(List.of(server)).get(server)
-                    : null;
-            if (process != null) {
-                long pid = process.pid();
-                String script = "kill -STOP " + pid + "; sleep " + fault.durationSeconds() + "; kill -CONT " + pid;
-                try {
-                    new ProcessBuilder("sh", "-c", script).start();
-                } catch (IOException e) {
-                    throw new DrillException("A server cannot be paused: no shell can be started.");
-                }
+    /** Sends SIGSTOP to a server. A separate shell sends SIGCONT, so the server resumes even if the drill ends early. */
+    private void pauseServer(InjectedFault fault) throws DrillException {
+        List<LocalServer> named = session.labState().servers().stream()
+                .filter(server -> server.name().text().equals(fault.target()))
+                .toList();
+        for (ProcessHandle process : Processes.of(named).values()) {
+            long pid = process.pid();
+            String script = "kill -STOP " + pid + "; sleep " + fault.durationSeconds() + "; kill -CONT " + pid;
+            try {
+                new ProcessBuilder("sh", "-c", script).start();
+            } catch (IOException e) {
+                throw new DrillException("A server cannot be paused: no shell can be started.");
             }
         }
     }

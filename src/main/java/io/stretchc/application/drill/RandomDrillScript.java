@@ -1,38 +1,40 @@
 package io.stretchc.application.drill;
 
+import io.stretchc.application.drill.DrillResults.Disks;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.drill.random.InjectedFault;
+import io.stretchc.drill.random.InjectedFault.Phase;
 import io.stretchc.drill.random.RandomDrill;
 import io.stretchc.drill.random.RandomDrillStream;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A night at random: its loss, the way out and the way home while other things go wrong.
+ * Runs a {@link RandomDrill}: a loss with failover and failback, or changes of the topology, while faults are injected.
  *
- * @param fullDiskSkipped whether no disk is full, though the seed asks for it, since none can be mounted here
+ * @param fullDiskSkipped whether the seed asks for a full disk, which cannot be mounted on this machine
  */
 record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements DrillScript {
-    private static final int CATCH_UP_TIMEOUT_SECONDS = 90;
-    private static final long POLL_MILLIS = 2000;
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    /** The night as far as this machine permits it. */
+    /** Creates the script, without the faults that this machine cannot inject. */
     static RandomDrillScript of(RandomDrill drill) {
         RandomDrill withoutFullDisk = drill.without(InjectedFault.Kind.FULL_DISK);
-        return withoutFullDisk.equals(drill) || Lab.canFill()
-                ? new RandomDrillScript(drill, false)
-                : new RandomDrillScript(withoutFullDisk, true);
+        boolean fullDiskSkipped = !withoutFullDisk.equals(drill) && !Lab.canFill();
+        return new RandomDrillScript(fullDiskSkipped ? withoutFullDisk : drill, fullDiskSkipped);
     }
 
     @Override
     public void prepare(DrillSession session) throws DrillException {
         if (drill.plannedChange()) {
-            session.topologyFile().edit(d -> d.declare(drill.streams(), session.version()));
+            session.topologyFile().edit(draft -> draft.declare(drill.streams(), session.version()));
         }
     }
 
@@ -69,12 +71,12 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
             loseAndRecover(session, operator);
         }
         for (int i = 0; i < drill.changes().size(); i++) {
-            operator.change(drill.changes().get(i), i > 0 || !drill.plannedChange());
+            Phase phase = drill.plannedChange() && i == 0 ? Phase.FIRST : Phase.SECOND;
+            operator.makeChange(drill.changes().get(i), phase);
         }
         session.mark(drill.plannedChange() ? Milestone.Kind.APPLIED : Milestone.Kind.FAILBACK_APPLIED);
     }
 
-    /** Loses servers, goes on without them, and gets them back. */
     private void loseAndRecover(DrillSession session, SimulatedOperator operator) throws DrillException {
         String lost = drill.lostScope().text();
         ClusterSnapshot before = session.observe();
@@ -82,26 +84,28 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
         if (drill.disksWiped()) {
             session.runLabCommand("disks", "wipe", lost);
         }
-        session.recordServerLoss(before, session.target().servers(), drill.permanentLoss());
+        session.recordServerLoss(before, session.target().servers(), drill.permanentLoss() ? Disks.LOST : Disks.KEPT);
+
         if (drill.permanentLoss()) {
-            operator.carriedOut(List.of("--lost", lost), false);
-        } else if (!session.cannotBridge()) {
-            operator.carriedOut(List.of("--away", lost), false);
+            operator.planAndApply(List.of("--lost", lost), Phase.FIRST);
+        } else if (session.supportsTemporaryFailover()) {
+            operator.planAndApply(List.of("--away", lost), Phase.FIRST);
         }
         session.mark(Milestone.Kind.APPLIED);
-        DrillShell.pause(DrillSession.HOLD_MILLIS);
+        session.hold();
+
         if (drill.permanentLoss()) {
-            operator.carriedOut(
-                    drill.sameNames() ? List.of("restore", "--site", lost, "--same-names") : List.of(), true);
-        } else if (session.cannotBridge()) {
-            SiteLossScript.startSiteManually(session, lost);
+            List<String> rebuild = drill.sameNames() ? List.of("restore", "--site", lost, "--same-names") : List.of();
+            operator.planAndApply(rebuild, Phase.SECOND);
+        } else if (session.supportsTemporaryFailover()) {
+            operator.planAndApply(List.of("--away", lost), Phase.SECOND);
         } else {
-            operator.carriedOut(List.of("--away", lost), true);
+            SiteLossScript.startSiteManually(session, lost);
         }
-        operator.followed(true);
+        operator.followStatusUntilHealthy(Phase.SECOND);
     }
 
-    /** Says what the seed has decided. */
+    /** Prints what the seed has decided. */
     private void announce(DrillShell shell) {
         String seed = "seed " + drill.seed() + ": ";
         if (drill.plannedChange()) {
@@ -111,7 +115,7 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
                     + (drill.disksWiped() ? ", with its disks" : ""));
         }
         drill.streams().stream().map(RandomDrillStream::title).forEach(shell::report);
-        drill.faults().forEach(t -> shell.report(t.title(drill.plannedChange())));
+        drill.faults().stream().map(drill::describe).forEach(shell::report);
         if (!drill.plannedChange() && !drill.changes().isEmpty()) {
             shell.report("when everything is back, the topology changes: " + describeChanges());
         }
@@ -124,49 +128,54 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
         return drill.changes().stream().map(RandomDrill.Change::title).collect(Collectors.joining(", then "));
     }
 
-    /** A stream that copies another one must have all its messages in the end. */
+    /** Checks that every mirror and every stream with a source catches up with its origin. */
     @Override
     public void verifyAfterLoad(DrillSession session) throws DrillException {
-        String behind = DrillShell.poll(CATCH_UP_TIMEOUT_SECONDS, POLL_MILLIS, () -> {
+        String lagging = DrillShell.poll(CATCH_UP_TIMEOUT, POLL_INTERVAL, () -> {
             ClusterSnapshot snapshot = session.observe();
             return drill.streams().stream()
-                    .filter(s -> s.origin() != null)
-                    .filter(s -> !hasCaughtUp(snapshot, s, session.version()))
-                    .map(s ->
-                            s.name() + " has " + leaderMessageCount(snapshot, s.name()) + " messages and " + s.origin()
-                                    + ", which it copies, " + leaderMessageCount(snapshot, String.valueOf(s.origin())))
+                    .filter(stream -> stream.origin() != null)
+                    .filter(stream -> !hasCaughtUp(snapshot, stream, session.version()))
+                    .map(stream -> describeLag(snapshot, stream))
                     .collect(Collectors.joining("; "));
         });
-        if (!behind.isEmpty()) {
-            session.results().fault(behind + ".", true);
+        if (!lagging.isEmpty()) {
+            session.results().recordViolation(lagging + ".");
         }
     }
 
-    /**
-     * An origin with one copy, or in memory, may have lost messages that were copied before. A plan that scales a stream with
-     * sources to one replica warns that some may be left out.
-     */
+    private static String describeLag(ClusterSnapshot snapshot, RandomDrillStream derived) {
+        return derived.name() + " has " + leaderMessageCount(snapshot, derived.name()) + " messages and "
+                + derived.origin() + ", which it copies, "
+                + leaderMessageCount(snapshot, String.valueOf(derived.origin()));
+    }
+
     private boolean hasCaughtUp(ClusterSnapshot snapshot, RandomDrillStream derived, ServerVersion version) {
         long messages = leaderMessageCount(snapshot, derived.name());
         long originMessages = leaderMessageCount(snapshot, String.valueOf(derived.origin()));
-        boolean originMayLoseMessages = drill.streams().stream()
-                .anyMatch(s -> s.name().equals(derived.origin()) && (s.replicas() == 1 || s.inMemory()));
-        boolean mayHaveSkippedMessages = derived.kind() == RandomDrillStream.Kind.SOURCING
-                && !ServerFact.COPYING_SURVIVES_SHRINKING.isTrueFor(version)
-                && snapshot.streams().stream()
-                        .anyMatch(s ->
-                                s.name().equals(derived.name()) && s.config().replicas() == 1);
-        return messages == originMessages
-                || (originMayLoseMessages && messages > originMessages)
-                || (mayHaveSkippedMessages && messages < originMessages);
+        if (messages > originMessages) {
+            // An origin with one replica, or in memory, may have lost messages after they were copied.
+            return drill.streams().stream()
+                    .filter(stream -> stream.name().equals(derived.origin()))
+                    .anyMatch(origin -> origin.replicas() == 1 || origin.inMemory());
+        }
+        if (messages < originMessages) {
+            // A plan that scales a stream with sources to one replica warns that it may skip messages.
+            return derived.kind() == RandomDrillStream.Kind.SOURCING
+                    && !ServerFact.COPYING_SURVIVES_SHRINKING.isTrueFor(version)
+                    && snapshot.streams().stream()
+                            .filter(stream -> stream.name().equals(derived.name()))
+                            .anyMatch(stream -> stream.config().replicas() == 1);
+        }
+        return true;
     }
 
-    /** The messages of the leader's copy; -1 without a leader. */
-    private static long leaderMessageCount(ClusterSnapshot snapshot, String stream) {
+    /** Returns the number of messages on the leader of a stream; -1 if it has no leader. */
+    private static long leaderMessageCount(ClusterSnapshot snapshot, String streamName) {
         return snapshot.streams().stream()
-                .filter(s -> s.name().equals(stream))
-                .flatMap(s -> s.now().copies().stream()
-                        .filter(c -> c.server().equals(s.now().leader())))
+                .filter(stream -> stream.name().equals(streamName))
+                .flatMap(stream -> stream.now().copies().stream()
+                        .filter(replica -> replica.server().equals(stream.now().leader())))
                 .mapToLong(StreamState.Copy::messages)
                 .findFirst()
                 .orElse(-1);

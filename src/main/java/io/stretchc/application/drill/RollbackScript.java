@@ -7,10 +7,12 @@ import io.stretchc.release.ServerFact;
 import java.util.List;
 
 /**
- * A site returns to an older release, whose servers keep the copies of a stream with a newer feature and do not serve it.
- * Nothing is lost, and the stream is back with the former release.
+ * Downgrades a site to a version that lacks a feature of one of its streams. The servers keep the replicas but do not
+ * serve the stream. Nothing is lost, and the stream is served again after the upgrade.
  */
 record RollbackScript() implements DrillScript {
+    private static final String STREAMS_SERVED_INVARIANT = "IV212";
+
     @Override
     public String subtitle(DrillTarget target) {
         return "of " + target.site() + " to an older release";
@@ -18,20 +20,23 @@ record RollbackScript() implements DrillScript {
 
     @Override
     public void prepare(DrillSession session) throws DrillException {
-        olderVersion(session.version());
+        olderVersion(session.version()); // Fails before the lab starts if there is none.
     }
 
     @Override
     public List<String> createStreams(DrillStreams streams) throws DrillException {
-        return streams.create(
-                true, supportsBatchedPublish(streams.session().version()) ? "allow_batched" : "allow_atomic");
+        return streams.createWithSiteLocalStream(
+                supportsBatchedPublish(streams.session().version()) ? "allow_batched" : "allow_atomic");
     }
 
     @Override
     public void run(DrillSession session) throws DrillException {
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
-        restartSiteOn(session, olderVersion(session.version()), "--no-wait"); // it never becomes whole
-        session.awaitViolations(b -> b.contains("IV212"));
+        restartSiteOn(
+                session,
+                olderVersion(session.version()),
+                "--no-wait"); // The site does not become ready on that version.
+        session.awaitViolations(codes -> codes.contains(STREAMS_SERVED_INVARIANT));
         session.mark(Milestone.Kind.DETECTED);
         restartSiteOn(session, session.version(), "--timeout=120");
         session.mark(Milestone.Kind.STARTED_MANUALLY);
@@ -39,8 +44,8 @@ record RollbackScript() implements DrillScript {
     }
 
     private static ServerVersion olderVersion(ServerVersion version) throws DrillException {
-        return KnownReleases.newestWithout(
-                        supportsBatchedPublish(version) ? ServerFact.API_LEVEL_4 : ServerFact.API_LEVEL_2, version)
+        ServerFact feature = supportsBatchedPublish(version) ? ServerFact.API_LEVEL_4 : ServerFact.API_LEVEL_2;
+        return KnownReleases.newestWithout(feature, version)
                 .orElseThrow(() -> new DrillException("Every release that may run beside nats-server " + version
                         + " serves all of its streams. Rehearse it with `--server-version 2.12.15`."));
     }

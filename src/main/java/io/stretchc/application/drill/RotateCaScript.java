@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Nothing is lost: the routes of the cluster get certificates of another CA, while clients write. This takes three
- * changes, since every server must trust the certificates of all others at any time.
+ * Rotates the CA of the routes under load. Every server must trust the certificates of all others at all times, so this
+ * takes three changes: trust both CAs, switch the certificates, and drop the old CA.
  */
 record RotateCaScript() implements DrillScript {
     private static final String OLD_CA = "old";
@@ -54,9 +54,9 @@ record RotateCaScript() implements DrillScript {
     }
 
     /**
-     * Carries out a change, and then restarts one server. Existing routes stay open when certificates change, so only a
-     * new route shows that the servers trust each other. The server is outside the site of the drill, which by default
-     * is the preferred site of leaders.
+     * Applies a change, and then restarts one server. Existing routes stay open when certificates change, so only a new
+     * route proves that the servers trust each other. The server is outside the target site, which by default has the
+     * leaders.
      */
     private static void applyAndRestartOneServer(DrillSession session, int changeIndex) throws DrillException {
         session.planAndApply("converge");

@@ -7,57 +7,63 @@ import io.stretchc.language.topology.Tag;
 import java.util.List;
 import java.util.Set;
 
-/**
- * One server of a site is lost, on which the load has streams: they fall back until it returns, or another server takes its role for good.
- *
- * @param forGood whether another server replaces it
- */
-record ServerLossScript(boolean forGood) implements DrillScript {
-    /** Invariants that are broken on purpose while streams have fallen back: a server is silent, tags are lent, placements have changed. */
+/** Kills one server of the target site that holds replicas of the load's streams. */
+enum ServerLossScript implements DrillScript {
+    /** The streams are re-replicated on other servers until the server returns. */
+    TEMPORARY,
+    /** Another server replaces it. */
+    PERMANENT;
+
+    /** The invariants that a fallback violates: a server is unreachable, and tags and placements are temporary. */
     private static final Set<String> EXPECTED_VIOLATIONS =
             Set.of("IV102", "IV103", "IV106", "IV108", "IV109", "IV205", "IV207", "IV208");
 
     @Override
     public String subtitle(DrillTarget target) {
-        return "with one server of " + target.site() + (forGood ? " lost for good" : " away");
+        return "with one server of " + target.site() + (this == PERMANENT ? " lost for good" : " away");
     }
 
     @Override
     public void run(DrillSession session) throws DrillException {
-        ServerName server = chooseVictim(session);
+        String server = chooseVictim(session).text();
         session.warmUpAndMark(Milestone.Kind.KILLED);
-        session.runLabCommand("loss", "kill", server.text());
-        String[] planArguments = forGood ? new String[] {"replace", server.text()} : new String[] {"fallback"};
-        awaitPlan(session, planArguments);
-        session.mark(Milestone.Kind.DETECTED);
-        session.planAndApply(planArguments);
-        if (!forGood) {
+        session.runLabCommand("loss", "kill", server);
+        if (this == PERMANENT) {
+            detectAndApply(session, "replace", server);
+        } else {
+            detectAndApply(session, "fallback");
             session.awaitViolations(EXPECTED_VIOLATIONS::containsAll);
-            DrillShell.pause(DrillSession.HOLD_MILLIS);
-            session.runLabCommand("server back", "start", server.text());
-            awaitPlan(session, "fallback", "--undo");
+            session.hold();
+            session.runLabCommand("server back", "start", server);
+            awaitWorkFor(session, "fallback", "--undo");
             session.planAndApplyFailback("fallback", "--undo");
         }
         session.restorePlacement();
     }
 
-    /** Chooses the last of the site's servers with the tags of the load, so that another server of the site goes on. */
+    /** Chooses the last server of the target site that has the tags of the load. The site must have another server. */
     static ServerName chooseVictim(DrillSession session) throws DrillException {
-        List<ServerName> siteServers = session.target().servers();
+        DrillTarget target = session.target();
         List<ServerName> candidates = session.topology().backbone().voters().stream()
-                .filter(v -> siteServers.contains(v.name())
-                        && Tag.matches(v.tags(), session.target().minorityElsewhereTags()))
+                .filter(voter -> target.servers().contains(voter.name()))
+                .filter(voter -> Tag.matches(voter.tags(), target.minorityElsewhereTags()))
                 .map(ServerModel::name)
                 .toList();
-        if (candidates.isEmpty() || siteServers.size() < 2) {
-            throw new DrillException("The site " + session.target().site()
+        if (candidates.isEmpty() || target.servers().size() < 2) {
+            throw new DrillException("The site " + target.site()
                     + " has no server that can be lost while another one of the site goes on.");
         }
         return candidates.get(candidates.size() - 1);
     }
 
-    /** Waits until the loss or the return shows in everything that the planner looks at. */
-    private static void awaitPlan(DrillSession session, String... planArguments) throws DrillException {
+    private static void detectAndApply(DrillSession session, String... planArguments) throws DrillException {
+        awaitWorkFor(session, planArguments);
+        session.mark(Milestone.Kind.DETECTED);
+        session.planAndApply(planArguments);
+    }
+
+    /** Waits until the planner can see the loss or the return of the server. */
+    private static void awaitWorkFor(DrillSession session, String... planArguments) throws DrillException {
         DrillShell.await(() -> session.hasWorkFor(planArguments)
                 ? ""
                 : "there is nothing to do for `" + String.join(" ", planArguments) + "`");

@@ -7,19 +7,23 @@ import io.stretchc.drill.codec.TopologyDraft;
 import io.stretchc.drill.random.TopologyChange;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.release.KnownReleases;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A script that loads the usual streams.
+ * A script with the default streams, whose actions are one of the static methods below.
  *
- * @param subtitleTemplate what follows the scenario's name in titles, with {@code %s} for the site
- * @param initialChange the change of the topology with which the lab starts; null for none
+ * @param subtitleTemplate the subtitle, with {@code %s} for the target site
+ * @param initialChange a change of the topology before the lab starts; null for none
  */
 record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialChange, Actions actions)
         implements DrillScript {
-    /** What is done while clients write. */
+    private static final String META_MEMBERS_INVARIANT = "IV102";
+    private static final String SERVERS_REACHABLE_INVARIANT = "IV106";
+    /** The actions of a script while the load runs. */
     interface Actions {
         void run(DrillSession session) throws DrillException;
     }
@@ -38,7 +42,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         actions.run(session);
     }
 
-    /** The cluster changes to a topology with this change. */
+    /** Returns a script that makes one change of the topology and applies it. */
     static DrillScript ofChange(TopologyChange change) {
         return new SimpleScript(
                 "in %s",
@@ -49,7 +53,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
                 });
     }
 
-    /** The cluster changes to the topology that the user names. */
+    /** Changes the cluster to the topology given by {@code --to}. */
     static void converge(DrillSession session) throws DrillException {
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
         if (session.options().targetTopology() == null) {
@@ -59,20 +63,20 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.planAndApply("converge");
     }
 
-    /** The site gets another server, which then leaves again. */
+    /** Adds a server to the site, and removes it again. */
     static void shrink(DrillSession session) throws DrillException {
         ofChange(TopologyChange.GROW).run(session);
         session.topologyFile().useOriginal();
         session.planAndApplyFailback("converge");
     }
 
-    /** All servers are upgraded to the newest release, one at a time. */
+    /** Makes a rolling upgrade to the newest version. */
     static void upgrade(DrillSession session) throws DrillException {
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
         session.planAndApply("upgrade", "--to", KnownReleases.newest().toString());
     }
 
-    /** The site is evacuated, stopped for some seconds and gets everything back. */
+    /** Drains the site, stops it for a few seconds, and moves its streams back. */
     static void evacuate(DrillSession session) throws DrillException {
         String site = session.target().site().text();
         session.moveLeadersIntoSite();
@@ -80,13 +84,13 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.planAndApply("evacuate", "--site", site);
         session.shell().runOrFail("ok to stop", session.commandLine(List.of("ok-to-stop"), "--site", site));
         session.runLabCommand("stop", "stop", site);
-        DrillShell.pause(DrillSession.HOLD_MILLIS);
+        session.hold();
         session.runLabCommand("start", "start", site);
         session.mark(Milestone.Kind.STARTED_MANUALLY);
         session.planAndApplyFailback("failback");
     }
 
-    /** A server is killed and removed from the meta group, as by mistake, and becomes a member again under its own name. */
+    /** Kills a server and removes it from the meta group, as if by mistake, and readmits it under its own name. */
     static void readmit(DrillSession session) throws DrillException {
         ServerName server = session.target().servers().get(0);
         session.warmUpAndMark(Milestone.Kind.KILLED);
@@ -100,23 +104,23 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
     }
 
     /**
-     * A server was stopped and deleted from the topology, and nobody removed it from the cluster: the meta group and streams
-     * still count it.
+     * Kills a server and deletes it from the topology while the meta group and streams still count it, and removes the
+     * stale peer.
      */
     static void scaledDown(DrillSession session) throws DrillException {
         session.warmUpAndMark(Milestone.Kind.KILLED);
         session.runLabCommand(
                 "scaled down", "kill", session.target().servers().get(0) + TopologyDraft.NEW_SERVER_SUFFIX);
         session.topologyFile().useOriginal();
-        session.awaitViolations(b -> b.contains("IV102"));
+        session.awaitViolations(codes -> codes.contains(META_MEMBERS_INVARIANT));
         session.mark(Milestone.Kind.DETECTED);
         session.planAndApply("purge");
         session.restorePlacement();
     }
 
     /**
-     * The disk of a server is full, upon which nats-server switches its JetStream off. Nobody removed the server, so nothing
-     * may readmit it, which would empty its store: with room on the disk, it goes on with what it has.
+     * Fills the disk of a server, upon which nats-server disables JetStream. The server is still a peer, so {@code plan
+     * readmit} must refuse: it would empty the store. With free space, the server continues with its data.
      */
     static void diskFull(DrillSession session) throws DrillException {
         String server = ServerLossScript.chooseVictim(session).text();
@@ -124,13 +128,13 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.runLabCommand("disk full", "kill", server);
         session.runLabCommand("disk full", "fill", server);
         session.runLabCommand("disk full", "start", server, "--no-wait");
-        session.awaitViolations(b -> b.contains("IV106"));
+        session.awaitViolations(codes -> codes.contains(SERVERS_REACHABLE_INVARIANT));
         session.mark(Milestone.Kind.DETECTED);
-        int refused = ExitCode.REFUSED.number();
+
         List<String> readmit = session.commandLine(List.of("plan", "readmit", server));
-        if (session.shell().run("readmit", List.of(refused), readmit).exitCode() != refused) {
-            throw new DrillException(
-                    "`plan readmit` did not refuse " + server + ", which is a member and whose disk is full.", true);
+        if (!session.shell().run("readmit", readmit, ExitCode.REFUSED).hasExitCode(ExitCode.REFUSED)) {
+            throw DrillException.violation(
+                    "`plan readmit` did not refuse " + server + ", which is a member and whose disk is full.");
         }
         session.runLabCommand("room again", "kill", server);
         session.runLabCommand("room again", "fill", "--undo", server);
@@ -140,11 +144,13 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
     }
 
     /**
-     * Former servers leave traces: an arbiter that runs, one that is dead, and a dead replacement on which streams have members, while the server that it replaced is back. The topology declares none of them, and in the end no trace of them is left.
+     * Creates three stale peers that the topology does not declare, and removes them: a running arbiter, a dead
+     * arbiter, and a dead replacement that holds replicas although the server that it replaced is back.
      */
     static void purge(DrillSession session) throws DrillException {
-        List<ServerName> arbiters = standbys(session, Role.ARBITER, false);
-        List<ServerName> replacements = standbys(session, Role.REPLACEMENT, true);
+        SiteName site = session.target().site();
+        List<ServerName> arbiters = standbys(session, Role.ARBITER, standby -> !site.equals(standby.site()));
+        List<ServerName> replacements = standbys(session, Role.REPLACEMENT, standby -> site.equals(standby.site()));
         if (arbiters.size() < 2 || replacements.isEmpty()) {
             throw new DrillException(
                     "The topology declares too few reserves for this drill, which needs two arbiters outside the site "
@@ -169,9 +175,9 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.cluster().awaitCurrentMetaPeer(server);
     }
 
-    private static List<ServerName> standbys(DrillSession session, Role role, boolean here) {
+    private static List<ServerName> standbys(DrillSession session, Role role, Predicate<ServerModel> location) {
         return session.topology().backbone().reserves(role).stream()
-                .filter(r -> here == session.target().site().equals(r.site()))
+                .filter(location)
                 .map(ServerModel::name)
                 .sorted()
                 .toList();

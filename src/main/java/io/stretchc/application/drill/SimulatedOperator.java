@@ -1,292 +1,332 @@
 package io.stretchc.application.drill;
 
+import io.stretchc.application.drill.DrillShell.CommandResult;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.resolve.Role;
 import io.stretchc.drill.codec.CommandOutput;
+import io.stretchc.drill.codec.CommandOutput.Status;
+import io.stretchc.drill.random.InjectedFault.Phase;
 import io.stretchc.drill.random.RandomDrill;
 import io.stretchc.drill.random.RandomDrillStream;
 import io.stretchc.drill.random.TopologyChange;
 import io.stretchc.drill.report.Milestone;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownReleases;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The person on duty in a night at random, who types what the commands suggest: apply again after a stop, plan again after a
- * refusal, and then whatever {@code status} calls the next step. A way that leads nowhere for minutes is a wedge.
+ * Acts as the on-call operator of a random drill, who does only what stretchc suggests: resumes an {@code apply} that
+ * stopped, plans again after a refusal, and follows the next steps of {@code status}. If that does not lead to a healthy
+ * cluster within ten minutes, the cluster is wedged and the drill fails.
+ *
+ * <p>Decisions rest on exit codes, the JSON of {@code status} and observations. The only thing taken from the text of a
+ * refusal is a suggested command line, which is run as printed.
  */
 final class SimulatedOperator {
-    private static final long PATIENCE_MINUTES = 10;
-    private static final long BETWEEN_MILLIS = 3000;
-    private static final int SAME_PLAN = 2;
+    private static final Duration WEDGE_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
+    private static final int MAX_RUNS_PER_PLAN = 2;
 
-    /** How often a refusal is met again before it counts as final; elections, and what leaders report, take up to a minute. */
-    private static final int SAME_REFUSAL = 20;
+    /** How often a refusal may repeat before it is final. Elections and the reports of leaders take up to a minute. */
+    private static final int MAX_REPEATED_REFUSALS = 20;
 
-    private static final String PLAN = "stretchc plan ";
+    private static final String PLAN_COMMAND = "stretchc plan ";
 
-    /** A command in a sentence, or on a line of its own. */
-    private static final Pattern OTHER_PLAN = Pattern.compile("(?:`|^)(" + PLAN + "[^`]+)");
+    /** Matches a {@code plan} command line in backticks or on a line of its own. */
+    private static final Pattern SUGGESTED_PLAN = Pattern.compile("(?:`|^)(" + PLAN_COMMAND + "[^`]+)");
 
-    /** The servers for which stand-ins are missing. */
-    private static final Pattern WITHOUT_STAND_IN =
-            Pattern.compile("the topology declares none for (`.*?`)\\. If the lost servers can start");
+    private final DrillSession session;
+    private final RandomDrill drill;
+    private final FaultInjector firstPhaseFaults;
+    private final FaultInjector secondPhaseFaults;
+    private ServerVersion runningVersion;
+    private int planAttempts;
+    private int applyAttempts;
 
-    private final DrillSession night;
-    private final RandomDrill chosen;
-    private final FaultInjector wayOutTroubles;
-    private final FaultInjector wayBackTroubles;
-    private final List<RandomDrillStream> streams;
-    private ServerVersion release;
-    private int plans;
-    private int applied;
-
-    SimulatedOperator(DrillSession night, RandomDrill chosen) {
-        this.night = night;
-        this.chosen = chosen;
-        this.wayOutTroubles = new FaultInjector(night, chosen, false);
-        this.wayBackTroubles = new FaultInjector(night, chosen, true);
-        this.streams = chosen.streams();
-        this.release = night.version();
+    SimulatedOperator(DrillSession session, RandomDrill drill) {
+        this.session = session;
+        this.drill = drill;
+        this.firstPhaseFaults = new FaultInjector(session, drill, Phase.FIRST);
+        this.secondPhaseFaults = new FaultInjector(session, drill, Phase.SECOND);
+        this.runningVersion = session.version();
     }
 
-    /** Changes the cluster, and does what {@code status} suggests until it is what the topology declares. */
-    void change(RandomDrill.Change change, boolean wayBack) throws DrillException {
+    /** Makes a planned change, and follows {@code status} until the cluster matches the topology. */
+    void makeChange(RandomDrill.Change change, Phase phase) throws DrillException {
+        String site = change.site().text();
         if (change.kind() == TopologyChange.MAINTENANCE) {
-            maintain(change.site().text(), wayBack ? wayBackTroubles : wayOutTroubles);
-        } else if (night.topologyFile()
-                .editIfValid(d -> d.change(change.kind(), change.site().text()), night.shell())) {
-            carriedOut(change.kind() == TopologyChange.UPGRADE ? upgrade() : List.of(), wayBack);
+            drainAndRestart(site, faultsOf(phase));
+        } else if (!session.topologyFile().editIfValid(draft -> draft.change(change.kind(), site), session.shell())) {
+            session.shell().report("left out, since the topology does not permit it: " + change.title());
+        } else if (change.kind() == TopologyChange.UPGRADE) {
+            // A lab keeps the version that it was started with, whatever its topology declares.
+            runningVersion = KnownReleases.newestOfNext(runningVersion).orElse(runningVersion);
+            planAndApply(List.of("--release", runningVersion.toString()), phase);
         } else {
-            night.shell().report("left out, since the topology does not permit it: " + change.title());
+            planAndApply(List.of(), phase);
         }
-        followed(wayBack);
-    }
-
-    /** A lab runs the release that it was started with, whatever its topology declares. */
-    private List<String> upgrade() {
-        release = KnownReleases.newestOfNext(release).orElse(release);
-        return List.of("--release", release.toString());
+        followStatusUntilHealthy(phase);
     }
 
     /**
-     * Relieves a site, or one server of it where a stream needs the others, stops it and starts it again. If the site is lost
-     * meanwhile, there is nothing left to relieve.
+     * Drains a site, stops it and starts it again. If even a healthy cluster cannot do without the site, only its first
+     * server is drained. If a site is lost meanwhile, the maintenance is abandoned.
      */
-    private void maintain(String site, FaultInjector troubles) throws DrillException {
-        String who = site;
-        DrillShell.CommandResult said = DrillShell.CommandResult.ofAction("");
-        for (int i = 0; i < SAME_REFUSAL && !troubles.hasLostSite(); i++) {
-            said = tried(List.of("--stop", who), troubles);
-            if (said.exitCode() == 0) {
-                List<Integer> may = List.of(0, ExitCode.DIFFERENT.number(), ExitCode.REFUSED.number());
-                var words = new ArrayList<>(List.of("ok-to-stop", "--singles-may-pause")); // these stay where they are
-                words.addAll(who.equals(site) ? List.of("--site", site) : List.of(who));
-                said = night.shell().run("ok to stop", may, night.commandLine(words));
+    private void drainAndRestart(String site, FaultInjector faults) throws DrillException {
+        String target = site;
+        String lastRefusal = "";
+        for (int attempt = 0; attempt < MAX_REPEATED_REFUSALS && !faults.hasLostSite(); attempt++) {
+            int appliesBefore = applyAttempts;
+            CommandResult result = planAndApplyOnce(List.of("--stop", target), faults);
+            boolean planRefused = result.hasExitCode(ExitCode.REFUSED) && applyAttempts == appliesBefore;
+            if (result.isSuccess()) {
+                result = runOkToStop(target.equals(site) ? List.of("--site", site) : List.of(target));
             }
-            if (said.exitCode() == 0) {
-                night.runLabCommand("stop", "stop", who);
-                DrillShell.pause(DrillSession.HOLD_MILLIS);
-                night.runLabCommand("start", "start", who);
-                troubles.injectRemaining();
+            if (result.isSuccess()) {
+                session.runLabCommand("stop", "stop", target);
+                session.hold();
+                session.runLabCommand("start", "start", target);
+                faults.injectRemaining();
                 return;
             }
-            String refusal = said.summary();
-            night.shell().report(refusal);
-            if (refusal.contains("Stop fewer servers at a time")) {
-                who = night.labState().servers().stream()
-                        .filter(s -> s.role() == Role.SERVER && s.place().equals(site))
-                        .map(s -> s.name().text())
+            lastRefusal = result.summary();
+            session.shell().report(lastRefusal);
+            if (planRefused && readStatus().filter(Status::isHealthy).isPresent()) {
+                target = session.labServersIn(site).stream()
+                        .map(ServerName::text)
                         .findFirst()
                         .orElse(site);
             }
-            DrillShell.pause(BETWEEN_MILLIS);
-            troubles.undoExpired();
+            DrillShell.pause(RETRY_INTERVAL);
+            faults.undoExpired();
         }
-        if (!troubles.hasLostSite()) {
-            throw new DrillException("Wedged: `plan --stop " + site + "` does not relieve it: " + said.summary(), true);
+        if (!faults.hasLostSite()) {
+            throw DrillException.violation("Wedged: `plan --stop " + site + "` does not relieve it: " + lastRefusal);
         }
     }
 
+    private CommandResult runOkToStop(List<String> selection) {
+        // A drain leaves streams with one replica where they are.
+        var command = new ArrayList<>(List.of("ok-to-stop", "--singles-may-pause"));
+        command.addAll(selection);
+        return session.shell()
+                .run("ok to stop", session.commandLine(command), ExitCode.OK, ExitCode.DIFFERENT, ExitCode.REFUSED);
+    }
+
     /**
-     * Makes a plan and carries it out, as often as it takes; when a refusal names another plan, that one first.
+     * Creates and applies a plan, as often as it takes. If a refusal suggests another plan, that one is applied first.
      *
-     * @return whether there was anything to do, or something went wrong since
+     * @param requested the arguments after {@code plan}; empty for the plan that stretchc recommends
+     * @return whether a plan was applied or a fault was injected, so that the cluster must be checked again
      */
-    boolean carriedOut(List<String> asked, boolean wayBack) throws DrillException {
-        FaultInjector troubles = wayBack ? wayBackTroubles : wayOutTroubles;
-        long end = end();
-        List<String> scenario = asked;
-        String last = "";
-        var heard = new HashSet<String>();
-        int same = 0;
-        int before = applied;
-        while (System.nanoTime() < end && same < SAME_REFUSAL) {
-            DrillShell.CommandResult said = tried(scenario, troubles);
-            if (said.exitCode() == 0 || said.exitCode() == ExitCode.DIFFERENT.number()) {
-                if (scenario.equals(asked)) {
-                    return troubles.injectRemaining() || applied > before;
+    boolean planAndApply(List<String> requested, Phase phase) throws DrillException {
+        FaultInjector faults = faultsOf(phase);
+        long deadline = System.nanoTime() + WEDGE_TIMEOUT.toNanos();
+        int appliesBefore = applyAttempts;
+        List<String> arguments = requested;
+        var refusalsSeen = new HashSet<String>();
+        String lastRefusal = "";
+        int repeats = 0;
+        while (System.nanoTime() < deadline && repeats < MAX_REPEATED_REFUSALS) {
+            CommandResult result = planAndApplyOnce(arguments, faults);
+            if (result.hasExitCode(ExitCode.OK, ExitCode.DIFFERENT)) {
+                if (arguments.equals(requested)) {
+                    return faults.injectRemaining() || applyAttempts > appliesBefore;
                 }
-                scenario = asked;
+                arguments = requested;
                 continue;
             }
-            last = said.summary();
-            same = heard.add(last) ? 0 : same + 1;
-            if (same == 0) {
-                night.shell().report(last);
+            lastRefusal = result.summary();
+            if (refusalsSeen.add(lastRefusal)) {
+                repeats = 0;
+                session.shell().report(lastRefusal);
+            } else {
+                repeats++;
             }
-            if (last.contains("`stretchc status` shows")) {
-                beginAnew();
-            }
-            declareStandIns(last);
-            List<String> others = said.lastLines().stream()
-                    .flatMap(l -> OTHER_PLAN.matcher(l).results())
-                    .map(m -> m.group(1))
-                    .toList();
-            scenario = others.isEmpty() ? asked : words(answered(others).substring(PLAN.length()));
-            DrillShell.pause(BETWEEN_MILLIS);
-            troubles.undoExpired();
+            removeObstacles();
+            arguments = findSuggestedPlan(result).orElse(requested);
+            DrillShell.pause(RETRY_INTERVAL);
+            faults.undoExpired();
         }
-        throw new DrillException("Wedged: `plan " + String.join(" ", scenario) + "` leads nowhere: " + last, true);
+        throw DrillException.violation(
+                "Wedged: `plan " + String.join(" ", arguments) + "` leads nowhere: " + lastRefusal);
     }
 
-    /** Plans and applies once. */
-    private DrillShell.CommandResult tried(List<String> scenario, FaultInjector troubles) throws DrillException {
-        plans++;
-        String name = scenario.isEmpty() ? "due" : scenario.get(0).replaceFirst("^-+", "");
-        Path to = night.outputDirectory().resolve(plans + "-" + name + "-plan.yaml");
-        var words = new ArrayList<>(List.of("plan"));
-        words.addAll(scenario);
-        DrillShell.CommandResult said = night.shell()
+    /** Does the manual steps that can stand in the way of a plan. */
+    private void removeObstacles() throws DrillException {
+        Optional<Status> status = readStatus();
+        if (status.isPresent()) {
+            declareStandIns(status.get().serversWithoutStandIn());
+            recreateStreamsWithoutReplicas();
+        }
+    }
+
+    /** Returns the result of {@code apply}, or that of {@code plan} if there was nothing to apply. */
+    private CommandResult planAndApplyOnce(List<String> arguments, FaultInjector faults) throws DrillException {
+        planAttempts++;
+        String name = arguments.isEmpty() ? "due" : arguments.get(0).replaceFirst("^-+", "");
+        Path planFile = session.outputDirectory().resolve(planAttempts + "-" + name + "-plan.yaml");
+        var command = new ArrayList<>(List.of("plan"));
+        command.addAll(arguments);
+        CommandResult result = session.shell()
                 .run(
                         "plan " + name,
-                        List.of(0, ExitCode.REFUSED.number()),
-                        night.commandLine(words, "-o", to.toString()));
-        check(said);
-        if (plans == 1 && said.exitCode() == 0) {
-            night.mark(Milestone.Kind.PLANNED);
+                        session.commandLine(command, "-o", planFile.toString()),
+                        ExitCode.OK,
+                        ExitCode.REFUSED);
+        checkNotFatal(result);
+        if (!result.isSuccess()) {
+            return result;
         }
-        return said.exitCode() == 0 && Files.exists(to) ? applied(to, troubles) : said;
+        if (planAttempts == 1) {
+            session.mark(Milestone.Kind.PLANNED);
+        }
+        return Files.exists(planFile) ? apply(planFile, faults) : result;
     }
 
-    /** The words of a suggested command, without the topology and the login. */
-    private List<String> words(String command) {
-        return Stream.of(command.split(" ", -1))
-                .takeWhile(w -> !w.equals(night.topologyPath()))
-                .toList();
-    }
-
-    private DrillShell.CommandResult applied(Path made, FaultInjector troubles) throws DrillException {
-        applied++;
-        var apply = new DrillApply(night, made, troubles);
-        night.results().recordFirstPlan(apply.plan);
-        troubles.trackProgressOf(apply.plan);
-        ClusterSnapshot before = night.observe();
-        DrillShell.CommandResult said = apply.run(SAME_PLAN, true);
-        check(said);
-        night.results().recordMemoryStreamsLostByRestart(before, apply);
-        return said;
+    private CommandResult apply(Path planFile, FaultInjector faults) throws DrillException {
+        applyAttempts++;
+        var apply = new DrillApply(session, planFile, faults);
+        session.results().recordFirstPlan(apply.plan());
+        faults.trackProgressOf(apply.plan());
+        ClusterSnapshot before = session.observe();
+        CommandResult result = apply.run(MAX_RUNS_PER_PLAN, DrillApply.OnRefusal.REPLAN);
+        checkNotFatal(result);
+        session.results().recordMemoryStreamsLostByRestart(before, apply);
+        return result;
     }
 
     /**
-     * Gives streams back their replicas, as the plan of the recovery asks for, and types what {@code status} suggests until it
-     * suggests no plan any more, and there is nothing to do.
+     * Follows the next steps of {@code status} until the cluster is healthy and {@code plan} has nothing to do. Undeclared
+     * streams that a recovery scaled down are scaled up again.
      */
-    void followed(boolean wayBack) throws DrillException {
-        long end = end();
-        String last = "";
-        while (System.nanoTime() < end) {
-            DrillShell.CommandResult said =
-                    night.shell().run("status", List.of(0), night.commandLine(List.of("status"), "--format", "json"));
-            Optional<CommandOutput.Status> status = CommandOutput.read(CommandOutput.Status.class, said.out());
-            boolean scaled = night.streams().restoreReplicas(streams, night.observe());
-            if (status.isPresent()) {
-                List<String> plans = status.get().commands().stream()
-                        .filter(c -> c.startsWith(PLAN))
-                        .toList();
-                boolean healthy = scaled && status.get().state().equals("healthy");
-                if (plans.isEmpty() && healthy && !carriedOut(List.of(), wayBack)) {
+    void followStatusUntilHealthy(Phase phase) throws DrillException {
+        long deadline = System.nanoTime() + WEDGE_TIMEOUT.toNanos();
+        String lastStatus = "";
+        while (System.nanoTime() < deadline) {
+            CommandResult result = session.shell().run("status", statusCommand(), ExitCode.OK);
+            Status status = CommandOutput.read(Status.class, result.out()).orElse(null);
+            boolean replicasRestored = session.streams().restoreReplicas(drill.streams(), session.observe());
+            if (status != null) {
+                Optional<List<String>> suggestedPlan = choosePlan(status.planCommands());
+                boolean healthy = replicasRestored && status.isHealthy() && suggestedPlan.isEmpty();
+                if (healthy && !planAndApply(List.of(), phase)) {
                     return;
                 }
-                last = status.get().state() + ": " + status.get().headline();
-                night.shell().report(last);
-                if (declareStandIns(status.get().advice())) {
-                    carriedOut(List.of(), wayBack);
-                } else if (!plans.isEmpty()) {
-                    carriedOut(words(answered(plans).substring(PLAN.length())), wayBack);
+                lastStatus = status.state() + ": " + status.headline();
+                session.shell().report(lastStatus);
+                if (!status.serversWithoutStandIn().isEmpty()) {
+                    declareStandIns(status.serversWithoutStandIn());
+                    planAndApply(List.of(), phase);
+                } else if (suggestedPlan.isPresent()) {
+                    planAndApply(suggestedPlan.get(), phase);
                 } else {
-                    beginAnew();
+                    recreateStreamsWithoutReplicas();
                 }
             }
-            DrillShell.pause(BETWEEN_MILLIS);
-            (wayBack ? wayBackTroubles : wayOutTroubles).undoExpired();
+            DrillShell.pause(RETRY_INTERVAL);
+            faultsOf(phase).undoExpired();
         }
-        throw new DrillException(
-                "Wedged: `status` was followed for " + PATIENCE_MINUTES + " minutes and still says " + last, true);
+        throw DrillException.violation("Wedged: `status` was followed for " + WEDGE_TIMEOUT.toMinutes()
+                + " minutes and still says " + lastStatus);
     }
 
-    /** One command, or the one for what the person knows about the lost servers. */
-    private String answered(List<String> plans) {
-        String known = chosen.permanentLoss() ? " --lost " : " --away ";
-        return plans.stream().filter(p -> p.contains(known)).findFirst().orElse(plans.get(0));
+    private List<String> statusCommand() {
+        return session.commandLine(List.of("status"), "--format", "json");
     }
 
-    /** Declares the stand-ins that are missing, as a person does who is told so; returns whether there were any. */
-    private boolean declareStandIns(String advice) throws DrillException {
-        Matcher missing = WITHOUT_STAND_IN.matcher(advice.replaceAll("\\s+", " "));
-        if (!missing.find()) {
-            return false;
+    private Optional<Status> readStatus() {
+        return CommandOutput.read(
+                Status.class, session.shell().runUnrecorded(statusCommand()).out());
+    }
+
+    private Optional<List<String>> findSuggestedPlan(CommandResult refusal) {
+        return choosePlan(refusal.lastLines().stream()
+                .flatMap(line -> SUGGESTED_PLAN.matcher(line).results())
+                .map(match -> match.group(1))
+                .toList());
+    }
+
+    /**
+     * Chooses among suggested {@code plan} command lines, and returns the arguments of the chosen one. The operator knows
+     * whether the loss is permanent, and prefers the command that says so.
+     */
+    private Optional<List<String>> choosePlan(List<String> commands) {
+        List<List<String>> candidates =
+                commands.stream().map(this::planArguments).toList();
+        String preferredOption = drill.permanentLoss() ? "--lost" : "--away";
+        return candidates.stream()
+                .filter(arguments -> arguments.contains(preferredOption))
+                .findFirst()
+                .or(() -> candidates.stream().findFirst());
+    }
+
+    /** Returns the arguments between {@code stretchc plan} and the topology file. */
+    private List<String> planArguments(String command) {
+        return Stream.of(command.substring(PLAN_COMMAND.length()).split(" ", -1))
+                .takeWhile(argument -> !argument.equals(session.topologyPath()))
+                .toList();
+    }
+
+    private void declareStandIns(List<String> servers) throws DrillException {
+        if (!servers.isEmpty()) {
+            session.shell().report("declaring stand-ins for " + String.join(", ", servers));
+            session.topologyFile().edit(draft -> draft.declareStandIns(servers));
         }
-        List<String> servers = List.of(missing.group(1).replace("`", "").split(", "));
-        night.shell().report("declaring stand-ins for " + String.join(", ", servers));
-        night.topologyFile().edit(d -> d.declareStandIns(servers));
-        return true;
     }
 
-    /** Streams of which no copy is left have no backup here: they are deleted and created anew, with those that copy from them. */
-    private void beginAnew() throws DrillException {
-        List<String> dead = night.observe().streams().stream()
-                .filter(s -> s.members().isEmpty())
+    /**
+     * Deletes and recreates the streams that have no replica left, and those that mirror or source them. A random drill
+     * has no backups. Without a meta leader, streams can be neither listed completely nor created.
+     */
+    private void recreateStreamsWithoutReplicas() throws DrillException {
+        ClusterSnapshot snapshot = session.observe();
+        if (snapshot.meta().now().leader() == null) {
+            return;
+        }
+        List<String> lost = snapshot.streams().stream()
+                .filter(stream -> stream.members().isEmpty())
                 .map(StreamState::name)
                 .toList();
-        List<RandomDrillStream> anew = streams.stream()
-                .filter(s -> dead.contains(s.name()) || (s.origin() != null && dead.contains(s.origin())))
+        List<RandomDrillStream> affected = drill.streams().stream()
+                .filter(stream ->
+                        lost.contains(stream.name()) || (stream.origin() != null && lost.contains(stream.origin())))
                 .toList();
-        if (!anew.isEmpty()) {
-            night.shell()
-                    .report("no copy is left; created anew: "
-                            + anew.stream().map(RandomDrillStream::name).collect(Collectors.joining(", ")));
-            DrillCluster cluster = night.cluster();
-            anew.forEach(s -> cluster.request("STREAM.DELETE." + s.name(), ""));
-            night.streams().create(anew);
+        if (affected.isEmpty()) {
+            return;
         }
+        String names = affected.stream().map(RandomDrillStream::name).collect(Collectors.joining(", "));
+        session.shell().report("no copy is left; created anew: " + names);
+        DrillCluster cluster = session.cluster();
+        affected.forEach(stream -> cluster.request("STREAM.DELETE." + stream.name(), ""));
+        session.streams().create(affected);
     }
 
-    private static long end() {
-        return System.nanoTime() + TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES);
+    private FaultInjector faultsOf(Phase phase) {
+        return phase == Phase.FIRST ? firstPhaseFaults : secondPhaseFaults;
     }
 
-    /** Ends the night when a command fails in a way for which there is no state of the cluster to blame. */
-    private void check(DrillShell.CommandResult said) throws DrillException {
-        boolean bug = said.exitCode() == ExitCode.BUG.number();
-        if (bug) { // to plan from it again, without the lab
-            String to = night.outputDirectory().resolve("bug.json").toString();
-            night.shell().run("snapshot", List.of(0), night.commandLine(List.of("observe"), "-o", to));
+    /** Ends the drill if a command failed in a way that no state of the cluster explains. */
+    private void checkNotFatal(CommandResult result) throws DrillException {
+        if (result.hasExitCode(ExitCode.BUG)) {
+            // The snapshot lets a developer reproduce the bug without the lab.
+            String snapshotFile = session.outputDirectory().resolve("bug.json").toString();
+            session.shell().run("snapshot", session.commandLine(List.of("observe"), "-o", snapshotFile), ExitCode.OK);
+            throw result.toViolation();
         }
-        if (bug || said.exitCode() == ExitCode.USAGE.number() || said.exitCode() == ExitCode.INVALID.number()) {
-            throw said.fault(bug);
+        if (result.hasExitCode(ExitCode.USAGE, ExitCode.INVALID)) {
+            throw result.toFailure();
         }
     }
 }

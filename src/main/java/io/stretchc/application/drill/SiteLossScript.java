@@ -3,35 +3,64 @@ package io.stretchc.application.drill;
 import io.stretchc.drill.codec.TopologyDraft;
 import io.stretchc.drill.random.TopologyChange;
 import io.stretchc.drill.report.Milestone;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A site is lost with all leaders in it, the cluster goes on without it, and the site comes back.
+ * Kills the site that has all leaders, fails over, and fails back.
  *
- * @param failoverScenario the scenario of the plan for the time without the site
- * @param failbackArguments the words of the plan for the way back: its scenario, and options besides the site
- * @param initialChange the change of the topology with which the lab starts; null for none
- * @param saved whether a stream lives only in the site, and comes back from an earlier backup: messages acknowledged after
- *     the backup are lost, as the loss report says
+ * @param failoverScenario the scenario of the failover plan
+ * @param initialChange a change of the topology before the lab starts; null for none
+ * @param withBackup whether a stream exists only in the lost site and is restored from a backup. Messages acknowledged
+ *     after the backup are lost, as the loss report says.
  */
 record SiteLossScript(
         String failoverScenario,
-        List<String> failbackArguments,
+        Failback failback,
         @Nullable TopologyChange initialChange,
-        boolean saved) implements DrillScript {
-    private static final long WRITES_AFTER_BACKUP_MILLIS = 2000;
+        boolean withBackup) implements DrillScript {
+    private static final Duration WRITE_TIME_AFTER_BACKUP = Duration.ofSeconds(2);
+
+    /** How the site comes back. */
+    enum Failback {
+        /** With its data, after a temporary failover. */
+        REJOIN,
+        /** Empty, under the names of its replacements; under its old names if the topology declares none. */
+        REBUILD,
+        /** Empty, under its old names. */
+        REBUILD_WITH_SAME_NAMES
+    }
+
+    static SiteLossScript temporary() {
+        return new SiteLossScript("bridge", Failback.REJOIN, null, /* withBackup= */ false);
+    }
+
+    static SiteLossScript permanent(Failback failback) {
+        return new SiteLossScript("recover", failback, null, /* withBackup= */ false);
+    }
+
+    static SiteLossScript permanentWithBackup() {
+        return new SiteLossScript("recover", Failback.REBUILD, null, /* withBackup= */ true);
+    }
+
+    static SiteLossScript permanentWithFiveReplicas() {
+        return new SiteLossScript("recover", Failback.REBUILD, TopologyChange.FIVE_REPLICAS, /* withBackup= */ false);
+    }
 
     @Override
     public String subtitle(DrillTarget target) {
-        return "without " + target.site()
-                + (saved ? ", from a backup" : failbackArguments.size() > 1 ? ", and back under its old names" : "");
+        String loss = "without " + target.site();
+        if (withBackup) {
+            return loss + ", from a backup";
+        }
+        return failback == Failback.REBUILD_WITH_SAME_NAMES ? loss + ", and back under its old names" : loss;
     }
 
     @Override
     public List<String> createStreams(DrillStreams streams) throws DrillException {
-        List<String> names = new ArrayList<>(streams.create(saved));
+        var names = new ArrayList<>(withBackup ? streams.createWithSiteLocalStream() : streams.createDefaults());
         if (initialChange == TopologyChange.FIVE_REPLICAS) {
             names.add(TopologyDraft.FIVE_REPLICA_STREAM);
         }
@@ -44,34 +73,40 @@ record SiteLossScript(
         session.moveLeadersIntoSite();
         session.warmUp();
         var failover = new ArrayList<>(List.of(failoverScenario, "--lost", site));
-        if (saved) {
+        if (withBackup) {
             String backups = session.backupDirectory().toString();
             failover.addAll(List.of("--backups", backups));
             session.shell().runOrFail("backup", session.commandLine(List.of("backup"), "--out", backups));
-            DrillShell.pause(WRITES_AFTER_BACKUP_MILLIS);
+            DrillShell.pause(WRITE_TIME_AFTER_BACKUP);
         }
         session.killSite();
         if (!session.planAndApply(failover.toArray(String[]::new))) {
             startSiteManually(session, site);
             return;
         }
-        DrillShell.pause(DrillSession.HOLD_MILLIS);
-        var failback = new ArrayList<>(failbackArguments);
-        failback.addAll(List.of("--site", site));
-        boolean hasReplacements = session.target().servers().stream()
-                .noneMatch(s ->
-                        session.topology().backbone().replacements(s.text()).isEmpty());
-        if (failbackArguments.equals(List.of("restore")) && !hasReplacements) {
-            failback.add("--same-names"); // no new names are declared
+        session.hold();
+        if (failback == Failback.REJOIN) {
+            session.planAndApplyFailback("return", "--site", site);
+        } else if (failback == Failback.REBUILD && hasReplacements(session)) {
+            session.planAndApplyFailback("restore", "--site", site);
+        } else {
+            session.planAndApplyFailback("restore", "--same-names", "--site", site);
         }
-        session.planAndApplyFailback(failback.toArray(String[]::new));
     }
 
-    /** Starts the site with its data, which is all that can be done when an absence cannot be bridged. */
+    private static boolean hasReplacements(DrillSession session) {
+        return session.target().servers().stream()
+                .noneMatch(server -> session.topology()
+                        .backbone()
+                        .replacements(server.text())
+                        .isEmpty());
+    }
+
+    /** Starts the site with its data, which is the only remedy on a version without temporary failover. */
     static void startSiteManually(DrillSession session, String site) throws DrillException {
         session.shell()
                 .report("nats-server " + session.version() + " cannot bridge an absence: the site is started by hand");
-        DrillShell.pause(DrillSession.HOLD_MILLIS);
+        session.hold();
         session.runLabCommand("site back by hand", "start", site);
         session.mark(Milestone.Kind.STARTED_MANUALLY);
     }

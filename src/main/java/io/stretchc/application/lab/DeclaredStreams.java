@@ -1,10 +1,10 @@
 package io.stretchc.application.lab;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Labs;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.JetStreamError;
+import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -16,31 +16,27 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Creates the streams that a topology declares in its lab. A stream that exists as declared is left unchanged. */
 public record DeclaredStreams(Console console, LabState lab, ResolvedTopology topology) {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(15);
+    private static final JetStreamApiError NO_RESPONSE =
+            new JetStreamApiError(503, ErrorCode.CLUSTER_UNAVAILABLE.number(), "no server answers.");
 
-    /**
-     * Errors that pass without action: a new leader does not know the tags and the space of every server yet (10005, seen on 2.10.27 in the first second), or there is no leader for a moment (10008).
-     */
-    private static final Pattern PASSING = Pattern.compile("\\d+/(10005|10008) .*", Pattern.DOTALL);
-
-    /** Creates the streams and reports those that it could not create; returns whether all of them exist now. */
+    /** Creates the streams, and reports those that it cannot create. Returns whether all of them exist now. */
     public boolean create() throws LocalServerException {
         List<StreamSpec> streams = topology.source().streams();
         if (streams.isEmpty()) {
             return true;
         }
         boolean allExist = true;
-        try (var live = LiveCluster.connect(console.clock(), Labs.logins(lab, lab.backbone()))) {
+        try (var live = LiveCluster.connect(console.clock(), LabAccess.loginsTo(lab, lab.backbone()))) {
             for (StreamSpec stream : streams) {
-                Optional<String> error = create(live, stream);
-                if (error.isPresent()) {
+                Optional<String> failure = createWithRetries(live, stream);
+                if (failure.isPresent()) {
                     console.say("  stream " + Messages.of(stream.name()) + " was not created: "
-                            + Messages.sentence(error.get()));
+                            + Messages.sentence(failure.get()));
                     allExist = false;
                 }
             }
@@ -50,29 +46,36 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
         return allExist;
     }
 
-    private Optional<String> create(LiveCluster live, StreamSpec stream) throws QueryFault, LocalServerException {
+    /** Returns why the stream could not be created; empty on success. */
+    private Optional<String> createWithRetries(LiveCluster live, StreamSpec stream) throws QueryFault {
         Optional<ClusterQuery> account = live.account(stream.account().text());
         if (account.isEmpty()) {
             return Optional.of("there is no login to account " + stream.account() + ".");
         }
         Instant deadline = console.clock().now().plus(RETRY_TIMEOUT);
         while (true) {
-            Optional<String> error = requestCreation(account.get(), stream);
+            Optional<JetStreamApiError> error = requestCreation(account.get(), stream);
             if (error.isEmpty()
-                    || !PASSING.matcher(error.get()).matches()
+                    || !isTransient(error.get())
                     || console.clock().now().isAfter(deadline)) {
-                return error;
+                return error.map(JetStreamApiError::text);
             }
             console.pause(Readiness.POLL_INTERVAL);
         }
     }
 
-    private Optional<String> requestCreation(ClusterQuery account, StreamSpec stream) throws QueryFault {
+    /**
+     * A new meta leader does not know the tags and the storage of every server yet (seen in the first second on 2.10.27),
+     * and for a moment there may be no leader at all.
+     */
+    private static boolean isTransient(JetStreamApiError error) {
+        return error.is(ErrorCode.NO_SUITABLE_PEERS) || error.is(ErrorCode.CLUSTER_UNAVAILABLE);
+    }
+
+    private Optional<JetStreamApiError> requestCreation(ClusterQuery account, StreamSpec stream) throws QueryFault {
         String subject = "$JS.API.STREAM.CREATE." + stream.name().text();
         ClusterQuery.Reply reply =
                 account.ask(subject, StreamRequest.of(stream, topology.source().tags(stream)), REQUEST_TIMEOUT);
-        return reply instanceof ClusterQuery.Reply.Answer answer
-                ? JetStreamError.in(answer.text())
-                : Optional.of("503/10008 no server answers.");
+        return reply instanceof ClusterQuery.Reply.Answer ? reply.error() : Optional.of(NO_RESPONSE);
     }
 }

@@ -1,7 +1,6 @@
 package io.stretchc.application.lab;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Labs;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.SourceText;
@@ -18,9 +17,11 @@ import io.stretchc.lab.process.LabState;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** Changes a lab to another topology of its cluster, as `compile` and a copy to the hosts do elsewhere. */
+/** Deploys a new topology to a lab. On real hosts, {@code compile} and copying its output do this. */
 public record LabChange(Console console, LabState lab) {
-    /** Gives the lab the new configurations and servers; what runs goes on until it reloads or restarts. */
+    /**
+     * Writes the new configurations and adds new servers. Running servers are unaffected until they reload or restart.
+     */
     public void begin(LiveTopology topology, Path file) throws LocalServerException {
         var compiler = new ConfigCompiler(Resources.templates());
         var spec = new LabPlan(
@@ -38,14 +39,17 @@ public record LabChange(Console console, LabState lab) {
         }
     }
 
-    /** Remembers that all servers run the topology. */
+    /** Records that all servers now run the topology. */
     public void end(LiveTopology topology, Path file) throws LocalServerException {
         try (Lab openLab = open()) {
             settle(console, openLab, file.toString(), topology.topology());
         }
     }
 
-    /** Remembers the topology that a lab runs, from which `plan converge` tells what changes; standard input is read only once. */
+    /**
+     * Keeps a copy of the topology that a lab runs, against which {@code plan} computes later changes. A topology from
+     * standard input cannot be read again, and is not kept.
+     */
     public static void settle(Console console, Lab lab, String file, ResolvedTopology topology)
             throws LocalServerException {
         String text =
@@ -56,10 +60,10 @@ public record LabChange(Console console, LabState lab) {
     }
 
     private Lab open() throws LocalServerException {
-        return Lab.open(Labs.of(console.environment()).home(), lab.name(), console.environment());
+        return Lab.open(LabCatalog.of(console.environment()).home(), lab.name(), console.environment());
     }
 
-    /** A server keeps its release; a new one gets the oldest that runs. */
+    /** An existing server keeps its binary, and a new one gets the oldest version in the lab. */
     private ServerBinary binaryFor(ServerModel server) {
         LocalServer model = lab.servers().stream()
                 .filter(s -> s.name().equals(server.name()) && s.role() == server.role())

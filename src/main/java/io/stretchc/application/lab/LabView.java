@@ -1,39 +1,72 @@
 package io.stretchc.application.lab;
 
 import static io.stretchc.platform.json.JsonResult.all;
-import static io.stretchc.platform.json.JsonResult.fields;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.lab.process.Distance;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.render.Columns;
 import io.stretchc.render.Screen;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Prints labs and their processes as text and JSON. The state of the clusters is shown by an observation. */
+/** Renders labs and their processes as text and JSON. For the state of their clusters there is {@code status}. */
 public final class LabView {
     private LabView() {}
 
-    /** Returns a table for each lab, without reserves that were never started. */
+    private record LabsJson(@JsonProperty("labs") List<LabJson> labs) {}
+
+    private record LabJson(
+            @JsonProperty("name") String name,
+            @JsonProperty("topology") Path topology,
+            @JsonProperty("distance") Optional<Distance> distance,
+            @JsonProperty("servers") List<ServerJson> servers,
+            @JsonProperty("cuts") List<List<String>> partitions) {}
+
+    private record ServerJson(
+            @JsonProperty("name") ServerName name,
+            @JsonProperty("role") String role,
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("site") Optional<SiteName> site,
+            @JsonProperty("version") String version,
+            @JsonProperty("running") boolean running,
+            @JsonProperty("pid") Optional<Long> pid,
+            @JsonProperty("url") String url,
+            @JsonProperty("log") Path log) {}
+
+    /** Renders a table of the servers of each lab. */
     public static String text(List<LabState> labs, Screen screen) {
-        return labs.isEmpty()
-                ? "no lab on this machine\n"
-                : labs.stream().map(l -> text(l, screen)).collect(Collectors.joining("\n"));
+        if (labs.isEmpty()) {
+            return "no lab on this machine\n";
+        }
+        return labs.stream().map(lab -> text(lab, screen)).collect(Collectors.joining("\n"));
     }
 
     private static String text(LabState lab, Screen screen) {
         Map<LocalServer, ProcessHandle> running = Processes.of(lab.servers());
+        var text = new StringBuilder(Messages.text(
+                "lab %s: %s [server runs|servers run], made from %s", lab.name(), running.size(), lab.topology()));
+        text.append('\n');
+        Distance distance = lab.distance();
+        if (distance != null) {
+            text.append("distance between sites: " + distance.text() + "; clients: "
+                    + String.join(" ", lab.clientCommandPrefix()) + " COMMAND\n");
+        }
         Columns table = screen.table().add("server", "role", "site", "version", "state", "pid", "address");
         for (LocalServer server : listedServers(lab.servers(), running.keySet())) {
             ProcessHandle process = running.get(server);
@@ -46,85 +79,76 @@ public final class LabView {
                     process == null ? "-" : Long.toString(process.pid()),
                     server.host() + ":" + server.client());
         }
-        Distance distance = lab.distance();
-        return Messages.text(
-                        "lab %s: %s [server runs|servers run], made from %s",
-                        lab.name(), running.size(), lab.topology())
-                + "\n"
-                + (distance == null
-                        ? ""
-                        : "distance between sites: " + distance.text() + "; clients: "
-                                + String.join(" ", lab.clientCommandPrefix()) + " COMMAND\n")
-                + table.text("  ")
-                + describePartitions(lab, running.keySet()).stream()
-                        .map(c -> "cut: " + c + "\n")
-                        .collect(Collectors.joining());
+        text.append(table.text("  "));
+        describePartitions(lab, running.keySet()).forEach(line -> text.append("cut: " + line + "\n"));
+        return text.toString();
     }
 
-    /** What runs, and servers that do not: neither under their own configuration nor still under that of a replacement. */
+    /**
+     * Selects all running processes and the stopped servers. Stopped standbys are left out, and so is a server that runs
+     * under the configuration that it had as a replacement.
+     */
     static List<LocalServer> listedServers(List<LocalServer> all, Collection<LocalServer> running) {
+        Set<String> runningLabels = running.stream().map(LocalServer::label).collect(Collectors.toSet());
         return all.stream()
-                .filter(s -> running.contains(s)
-                        || (s.role() == Role.SERVER
-                                && running.stream().noneMatch(r -> r.label().equals(s.label()))))
+                .filter(server -> running.contains(server)
+                        || (server.role() == Role.SERVER && !runningLabels.contains(server.label())))
                 .toList();
     }
 
-    /** Returns the cuts between running servers; servers that are cut from the same others are grouped. */
+    /** Describes the partitions between running servers as {@code a, b | c}, grouping servers that miss the same peers. */
     private static List<String> describePartitions(LabState lab, Collection<LocalServer> running) {
-        var names = new TreeSet<String>();
-        running.forEach(s -> names.add(s.label()));
+        Set<String> runningLabels = running.stream().map(LocalServer::label).collect(Collectors.toSet());
         var unreachablePeers = new TreeMap<String, TreeSet<String>>();
-        for (List<String> cut : lab.cuts()) {
-            if (names.containsAll(cut)) {
+        for (List<String> pair : lab.cuts()) {
+            if (runningLabels.containsAll(pair)) {
                 unreachablePeers
-                        .computeIfAbsent(cut.get(0), n -> new TreeSet<>())
-                        .add(cut.get(1));
+                        .computeIfAbsent(pair.get(0), unused -> new TreeSet<>())
+                        .add(pair.get(1));
                 unreachablePeers
-                        .computeIfAbsent(cut.get(1), n -> new TreeSet<>())
-                        .add(cut.get(0));
+                        .computeIfAbsent(pair.get(1), unused -> new TreeSet<>())
+                        .add(pair.get(0));
             }
         }
-        var sides = new TreeMap<String, TreeSet<String>>();
-        unreachablePeers.forEach(
-                (name, otherSide) -> sides.computeIfAbsent(String.join(", ", otherSide), n -> new TreeSet<>())
-                        .add(name));
+        var serversByOtherSide = new TreeMap<String, TreeSet<String>>();
+        unreachablePeers.forEach((server, peers) -> serversByOtherSide
+                .computeIfAbsent(String.join(", ", peers), unused -> new TreeSet<>())
+                .add(server));
         var lines = new TreeSet<String>();
-        sides.forEach((otherSide, thisSide) -> {
-            String thisSideText = String.join(", ", thisSide);
-            lines.add(
-                    thisSideText.compareTo(otherSide) < 0
-                            ? thisSideText + " | " + otherSide
-                            : otherSide + " | " + thisSideText);
+        serversByOtherSide.forEach((otherSide, servers) -> {
+            String side = String.join(", ", servers);
+            lines.add(side.compareTo(otherSide) < 0 ? side + " | " + otherSide : otherSide + " | " + side);
         });
         return List.copyOf(lines);
     }
 
-    /** Returns one JSON document for all labs, without their passwords. */
+    /** Renders all labs as one JSON document, without their passwords. */
     public static String json(List<LabState> labs) {
-        return JsonResult.lines(fields("labs", all(labs, LabView::json)));
+        return JsonResult.lines(new LabsJson(labs.stream().map(LabView::toJson).toList()));
     }
 
-    private static Map<String, @Nullable Object> json(LabState lab) {
+    private static LabJson toJson(LabState lab) {
         Map<LocalServer, ProcessHandle> running = Processes.of(lab.servers());
-        return fields(
-                "name", lab.name(),
-                "topology", lab.topology(),
-                "distance", Optional.ofNullable(lab.distance()),
-                "servers", all(lab.servers(), s -> json(s, running.get(s))),
-                "cuts", lab.cuts());
+        return new LabJson(
+                lab.name().text(),
+                lab.topology(),
+                Optional.ofNullable(lab.distance()),
+                lab.servers().stream()
+                        .map(server -> toJson(server, running.get(server)))
+                        .toList(),
+                lab.cuts());
     }
 
-    private static Map<String, @Nullable Object> json(LocalServer s, @Nullable ProcessHandle process) {
-        return fields(
-                "name", s.name(),
-                "role", s.role().title(),
-                "cluster", s.cluster(),
-                "site", Optional.ofNullable(s.site()),
-                "version", s.version().toString(),
-                "running", process != null,
-                "pid", Optional.ofNullable(process).map(ProcessHandle::pid),
-                "url", s.url(),
-                "log", s.log());
+    private static ServerJson toJson(LocalServer server, @Nullable ProcessHandle process) {
+        return new ServerJson(
+                server.name(),
+                server.role().title(),
+                server.cluster(),
+                Optional.ofNullable(server.site()),
+                server.version().toString(),
+                process != null,
+                Optional.ofNullable(process).map(ProcessHandle::pid),
+                server.url(),
+                server.log());
     }
 }

@@ -3,6 +3,7 @@ package io.stretchc.application.lab;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.process.LocalServer;
 import io.stretchc.lab.load.LoadSite;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabState;
@@ -13,33 +14,39 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The sites of a topology with the addresses of their servers; a single site without a topology, or for other addresses. */
+/** Groups the server addresses of a load by site. */
 public final class LoadSites {
     private LoadSites() {}
 
-    /** The sites of a lab, if there is one, or else those of a topology at which a login is. */
-    public static List<LoadSite> of(Optional<LabState> lab, @Nullable ResolvedTopology topology, Login login) {
-        var sites = new TreeMap<String, List<String>>();
+    /** Uses the sites of the lab, or else those of the topology. If neither knows the addresses, they form one site. */
+    public static List<LoadSite> of(Optional<LabState> lab, @Nullable ResolvedTopology topology, Login credentials) {
+        var urlsBySite = new TreeMap<String, List<String>>();
         if (lab.isPresent()) {
-            Lab.members(lab.get()).stream()
-                    .filter(s -> s.cluster().equals(lab.get().backbone().name()))
-                    .forEach(s -> sites.computeIfAbsent(s.place(), k -> new ArrayList<>())
-                            .add(s.url()));
+            for (LocalServer server : Lab.members(lab.get())) {
+                if (server.cluster().equals(lab.get().backbone().name())) {
+                    urlsBySite
+                            .computeIfAbsent(server.place(), unused -> new ArrayList<>())
+                            .add(server.url());
+                }
+            }
         } else if (topology != null) {
             ClusterModel cluster = topology.backbone();
             for (ServerModel server : cluster.servers()) {
                 String url = cluster.url(server);
                 String site =
                         server.site() == null ? cluster.name() : server.site().text();
-                if (login.urls().contains(url)) {
-                    sites.computeIfAbsent(site, k -> new ArrayList<>()).add(url);
+                if (credentials.urls().contains(url)) {
+                    urlsBySite
+                            .computeIfAbsent(site, unused -> new ArrayList<>())
+                            .add(url);
                 }
             }
         }
-        return sites.isEmpty()
-                ? List.of(new LoadSite("all", login.urls()))
-                : sites.entrySet().stream()
-                        .map(e -> new LoadSite(e.getKey(), e.getValue()))
-                        .toList();
+        if (urlsBySite.isEmpty()) {
+            return List.of(new LoadSite("all", credentials.urls()));
+        }
+        return urlsBySite.entrySet().stream()
+                .map(site -> new LoadSite(site.getKey(), site.getValue()))
+                .toList();
     }
 }

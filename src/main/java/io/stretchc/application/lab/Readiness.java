@@ -1,7 +1,6 @@
 package io.stretchc.application.lab;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Labs;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.Expected;
 import io.stretchc.cluster.observe.QueryFault;
@@ -26,18 +25,24 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until a cluster of a lab is ready: every server answers and, where there is a meta group, one meta leader, every running server a current member of its group, every stream with a leader and current replicas.
+ * Waits until the clusters of a lab are ready. A cluster is ready when its servers are reachable, its meta group has one
+ * leader and counts each of them as a current peer, and every stream has a leader and current replicas.
  */
 public final class Readiness {
-    /** The longest silence of a server on this machine. */
+    static final Duration POLL_INTERVAL = Duration.ofMillis(150);
+
+    /** The longest time that a server on this machine takes to respond. */
     private static final Duration QUIET_PERIOD = Duration.ofMillis(250);
 
-    static final Duration POLL_INTERVAL = Duration.ofMillis(150);
+    /** After this time without progress, a server that is not a current meta peer is restarted. */
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(12);
+
+    private static final int LOG_LINES_IN_MESSAGE = 5;
 
     private final Console console;
     private final Lab lab;
@@ -47,10 +52,30 @@ public final class Readiness {
     private Instant lastProgress;
     private String lastUnmetCondition = "";
 
+    /** Which servers must become ready. */
+    private enum Scope {
+        ALL_RUNNING,
+        /** Only those that were just started. Others may be down on purpose, so there may be no quorum. */
+        STARTED_ONLY
+    }
+
     /**
-     * A wait.
+     * The result of one observation.
      *
-     * @param gatewayClusters clusters that must answer too: of two meta groups that have streams when they meet, one loses them
+     * @param snapshot null if no server accepted a connection
+     * @param unmetCondition the first condition that does not hold, as a clause; empty if the cluster is ready
+     * @param staleMetaPeer a running server that is not a current peer of the meta group, if that is the condition
+     */
+    private record Observation(
+            @Nullable ClusterSnapshot snapshot,
+            String unmetCondition,
+            @Nullable ServerName staleMetaPeer) {}
+
+    /**
+     * Starts the timeout.
+     *
+     * @param gatewayClusters other clusters that must be reachable through gateways before streams are created: when two
+     *     meta groups with streams meet, one of them loses its streams
      */
     public Readiness(Console console, Lab lab, Duration timeout, List<String> gatewayClusters) {
         this.console = console;
@@ -61,51 +86,79 @@ public final class Readiness {
         this.deadline = lastProgress.plus(timeout);
     }
 
-    /** Short waits, since a server that does not answer is asked again. */
+    /** The timeouts are short, because an observation that misses a server is repeated. */
     private static Timeouts timeouts(@Nullable Distance distance) {
         Duration quietPeriod = distance == null ? QUIET_PERIOD : QUIET_PERIOD.plus(distance.roundTrip());
         return new Timeouts(quietPeriod, Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(8), 4);
     }
 
-    /** Waits for the clusters of these servers, as {@link #await(LabState.Cluster, List, boolean)} does for one. */
-    public void await(List<LocalServer> started, boolean othersMayBeDown) throws LocalServerException {
+    /**
+     * Waits for servers that were just started, and for all other running servers of their clusters.
+     *
+     * @throws LocalServerException if a server exits or the time is up
+     */
+    public void awaitAllRunning(List<LocalServer> started) throws LocalServerException {
+        awaitClustersOf(started, Scope.ALL_RUNNING);
+    }
+
+    /** Waits as {@link #awaitAllRunning(List)} does, for one cluster. */
+    public void awaitAllRunning(LabState.Cluster cluster, List<LocalServer> started) throws LocalServerException {
+        await(cluster, started, Scope.ALL_RUNNING);
+    }
+
+    /**
+     * Waits only for servers that were just started, and returns early if too few servers run for a meta leader.
+     *
+     * @throws LocalServerException if a server exits or the time is up
+     */
+    public void awaitStarted(List<LocalServer> started) throws LocalServerException {
+        awaitClustersOf(started, Scope.STARTED_ONLY);
+    }
+
+    // REMOVE: use awaitStarted (true) or awaitAllRunning (false)
+    public void await(List<LocalServer> started, boolean startedOnly) throws LocalServerException {
+        awaitClustersOf(started, startedOnly ? Scope.STARTED_ONLY : Scope.ALL_RUNNING);
+    }
+
+    // REMOVE: use awaitAllRunning(cluster, started)
+    public void await(LabState.Cluster cluster, List<LocalServer> started, boolean startedOnly)
+            throws LocalServerException {
+        await(cluster, started, startedOnly ? Scope.STARTED_ONLY : Scope.ALL_RUNNING);
+    }
+
+    private void awaitClustersOf(List<LocalServer> started, Scope scope) throws LocalServerException {
         for (LabState.Cluster cluster : lab.state().clusters()) {
-            if (started.stream().anyMatch(s -> s.cluster().equals(cluster.name()))) {
-                await(cluster, started, othersMayBeDown);
+            if (started.stream().anyMatch(server -> server.cluster().equals(cluster.name()))) {
+                await(cluster, started, scope);
             }
         }
     }
 
-    /**
-     * Waits for a cluster.
-     *
-     * @param started servers that must run
-     * @param othersMayBeDown whether others may be away on purpose; otherwise, those that run already must be ready too
-     * @throws LabFault when a server ended, or time is up; the message says what is missing
-     */
-    public void await(LabState.Cluster cluster, List<LocalServer> started, boolean othersMayBeDown)
-            throws LocalServerException {
+    private void await(LabState.Cluster cluster, List<LocalServer> started, Scope scope) throws LocalServerException {
         var needed = new LinkedHashSet<>(started);
-        if (!othersMayBeDown) {
-            needed.addAll(Processes.of(lab.state().servers()).keySet());
+        if (scope == Scope.ALL_RUNNING) {
+            needed.addAll(lab.running().keySet());
         }
-        List<LocalServer> servers =
-                needed.stream().filter(s -> s.cluster().equals(cluster.name())).toList();
+        List<LocalServer> servers = needed.stream()
+                .filter(server -> server.cluster().equals(cluster.name()))
+                .toList();
         var restarted = new HashSet<ServerName>();
         while (true) {
-            Observation observation = look(cluster, servers);
+            Observation observation = observe(cluster, servers);
+            showProgress(observation.unmetCondition);
             if (observation.unmetCondition.isEmpty()) {
                 return;
             }
-            if (othersMayBeDown && observation.snapshot != null && lacksMetaQuorum(observation.snapshot)) {
+            ClusterSnapshot snapshot = observation.snapshot;
+            if (scope == Scope.STARTED_ONLY && snapshot != null && lacksMetaQuorum(snapshot)) {
                 console.say("  not waiting, because too few servers run for a meta leader");
                 return;
             }
             checkStillRunning(servers);
-            if (observation.snapshot != null
-                    && observation.staleMetaPeer != null
-                    && lastProgress.plus(STALL_TIMEOUT).isBefore(console.clock().now())) {
-                checkNotRemoved(observation.snapshot, servers);
+            boolean stalled =
+                    lastProgress.plus(STALL_TIMEOUT).isBefore(console.clock().now());
+            if (stalled && snapshot != null && observation.staleMetaPeer != null) {
+                checkNotRemoved(snapshot, servers);
                 if (restarted.add(observation.staleMetaPeer)) {
                     restart(servers, observation.staleMetaPeer);
                 }
@@ -120,97 +173,87 @@ public final class Readiness {
         }
     }
 
-    /** Returns whether more members of the meta group are away than it can do without. */
     private static boolean lacksMetaQuorum(ClusterSnapshot snapshot) {
         return snapshot.meta().now().leader() == null
                 && snapshot.meta().size() > 0
                 && snapshot.members().size() < snapshot.meta().majority();
     }
 
-    /**
-     * One observation.
-     *
-     * @param unmetCondition what the lab waits for, as half a sentence; empty when everything is ready
-     * @param staleMetaPeer a server that runs and is not a current member of the meta group
-     */
-    private record Observation(
-            @Nullable ClusterSnapshot snapshot,
-            String unmetCondition,
-            @Nullable ServerName staleMetaPeer) {}
-
-    private Observation look(LabState.Cluster cluster, List<LocalServer> servers) {
-        Observation observation;
-        try (var live = LiveCluster.connect(console.clock(), Labs.logins(lab.state(), cluster))) {
-            observation = look(
-                    live.observe(expected(cluster, servers), timeouts),
-                    servers.stream().map(LocalServer::name).toList());
+    private Observation observe(LabState.Cluster cluster, List<LocalServer> servers) {
+        try (var live = LiveCluster.connect(console.clock(), LabAccess.loginsTo(lab.state(), cluster))) {
+            ClusterSnapshot snapshot = live.observe(expected(cluster, servers), timeouts);
+            return evaluate(snapshot, servers.stream().map(LocalServer::name).toList());
         } catch (QueryFault e) {
-            observation = new Observation(null, "a server takes connections", null);
+            return new Observation(null, "a server takes connections", null);
         }
-        if (!observation.unmetCondition.equals(lastUnmetCondition)) {
-            lastUnmetCondition = observation.unmetCondition;
-            lastProgress = console.clock().now();
-            if (!lastUnmetCondition.isEmpty()) {
-                console.waits(lastUnmetCondition);
-            }
+    }
+
+    private void showProgress(String unmetCondition) {
+        if (unmetCondition.equals(lastUnmetCondition)) {
+            return;
         }
-        return observation;
+        lastUnmetCondition = unmetCondition;
+        lastProgress = console.clock().now();
+        if (!unmetCondition.isEmpty()) {
+            console.waits(unmetCondition);
+        }
     }
 
     private static Expected expected(LabState.Cluster cluster, List<LocalServer> servers) {
         var sites = new TreeMap<ServerName, SiteName>();
-        servers.forEach(s -> sites.put(s.name(), s.site() == null ? new SiteName(cluster.name()) : s.site()));
+        for (LocalServer server : servers) {
+            sites.put(server.name(), server.site() == null ? new SiteName(cluster.name()) : server.site());
+        }
         return new Expected(null, sites);
     }
 
-    /** The conditions are in the order in which they come true. */
-    private Observation look(ClusterSnapshot snapshot, List<ServerName> names) {
-        if (!new ServerCondition.Running(names).holds(snapshot)) {
-            return new Observation(snapshot, new ServerCondition.Running(names).open(snapshot), null);
+    /** Checks the conditions in the order in which a starting cluster meets them. */
+    private Observation evaluate(ClusterSnapshot snapshot, List<ServerName> names) {
+        var running = new ServerCondition.Running(names);
+        if (!running.holds(snapshot)) {
+            return new Observation(snapshot, running.open(snapshot), null);
         }
         List<String> unreachableClusters = gatewayClusters.stream()
-                .filter(c ->
-                        snapshot.servers().stream().noneMatch(s -> s.cluster().equals(c)))
+                .filter(cluster -> snapshot.servers().stream()
+                        .noneMatch(server -> server.cluster().equals(cluster)))
                 .toList();
         if (!unreachableClusters.isEmpty()
                 && snapshot.cluster().equals(lab.state().backbone().name())) {
             return new Observation(
                     snapshot, "the gateway to the cluster " + Messages.all(unreachableClusters) + " is open", null);
         }
-        if (!new MetaCondition.MetaLed().holds(snapshot)) {
-            return new Observation(snapshot, new MetaCondition.MetaLed().sentence(), null);
+        var hasMetaLeader = new MetaCondition.MetaLed();
+        if (!hasMetaLeader.holds(snapshot)) {
+            return new Observation(snapshot, hasMetaLeader.sentence(), null);
         }
         List<ServerName> voters = snapshot.voters().stream()
-                .filter(s -> s.jetstream() != ServerState.JetStream.DISABLED)
+                .filter(server -> server.jetstream() != ServerState.JetStream.DISABLED)
                 .map(ServerState::name)
                 .filter(names::contains)
                 .toList();
         var current = new MetaCondition.MetaCurrent(voters);
-        return voters.stream()
-                .filter(n -> !current.holds(snapshot, n))
-                .findFirst()
-                .map(n -> new Observation(snapshot, current.open(snapshot), n))
-                .orElseGet(() -> new Observation(snapshot, unmetStreamCondition(snapshot, names), null));
+        for (ServerName voter : voters) {
+            if (!current.holds(snapshot, voter)) {
+                return new Observation(snapshot, current.open(snapshot), voter);
+            }
+        }
+        return new Observation(snapshot, unmetStreamCondition(snapshot, names), null);
     }
 
-    /** What is not ready yet in the streams with a replica on these servers. */
+    /** Checks the streams that have a replica on the given servers. Returns an empty string if all are ready. */
     private static String unmetStreamCondition(ClusterSnapshot snapshot, List<ServerName> names) {
         for (StreamState stream : snapshot.streams()) {
-            if (stream.members().stream().noneMatch(m -> m.on(names))) {
+            // Without a reachable quorum, waiting for a stream does not help.
+            if (stream.members().stream().noneMatch(member -> member.on(names))
+                    || !hasReachableQuorum(stream, snapshot)) {
                 continue;
             }
             String title = "the stream " + Messages.of(stream.account() + "/" + stream.name());
-            long alive = stream.members().stream()
-                    .filter(m -> m.name() != null && snapshot.server(m.name()).isPresent())
-                    .count();
-            if (alive <= stream.members().size() / 2) {
-                continue; // more replicas are away than the stream can do without: waiting does not help
-            }
             if (stream.now().leader() == null) {
                 return title + " has a leader";
             }
             List<String> behind = stream.members().stream()
-                    .filter(m -> !m.keepsUp() && m.on(names))
+                    .filter(member -> !member.keepsUp() && member.on(names))
                     .map(Member::label)
                     .toList();
             if (!behind.isEmpty()) {
@@ -220,24 +263,33 @@ public final class Readiness {
         return "";
     }
 
+    private static boolean hasReachableQuorum(StreamState stream, ClusterSnapshot snapshot) {
+        long reachable = stream.members().stream()
+                .filter(member ->
+                        member.name() != null && snapshot.server(member.name()).isPresent())
+                .count();
+        return reachable > stream.members().size() / 2;
+    }
+
     private void checkStillRunning(List<LocalServer> servers) throws LocalServerException {
-        var running = Processes.of(servers).keySet();
+        Set<LocalServer> running = Processes.of(servers).keySet();
         for (LocalServer server : servers) {
             if (!running.contains(server)) {
                 var log = new StringBuilder();
-                Lab.log(server, 5).forEach(l -> log.append("\n  ").append(Messages.sentence(l)));
+                Lab.log(server, LOG_LINES_IN_MESSAGE)
+                        .forEach(line -> log.append("\n  ").append(Messages.sentence(line)));
                 throw LocalServerException.unreachable(
                         "Server " + Messages.of(server.name()) + " ended. The last lines of its log:" + log);
             }
         }
     }
 
-    /** Checks that the meta group still counts the servers that ran before. It does not admit those that a plan removed. */
+    /** Checks that the meta group still counts the servers that have run before. It does not readmit a removed peer. */
     private void checkNotRemoved(ClusterSnapshot snapshot, List<LocalServer> servers) throws LocalServerException {
         List<ServerName> removed = servers.stream()
                 .filter(lab::hasRunBefore)
                 .map(LocalServer::name)
-                .filter(n -> !snapshot.meta().counts(n))
+                .filter(name -> !snapshot.meta().counts(name))
                 .toList();
         if (!removed.isEmpty()) {
             boolean single = removed.size() == 1;
@@ -249,15 +301,16 @@ public final class Readiness {
     }
 
     /**
-     * Restarts a server. On a busy machine, a server of release 2.10.27 can start without learning the subject on which
-     * the meta leader takes its answers. It becomes a current member only after another start.
+     * On a busy machine, nats-server 2.10.27 can start without learning the subject on which the meta leader takes its
+     * responses. It becomes a current peer only after a restart.
      */
     private void restart(List<LocalServer> servers, ServerName stalePeer) throws LocalServerException {
         console.say("  restarting " + Messages.of(stalePeer)
                 + ": it runs, but has not become a current member of the meta group. This can"
                 + " happen when the machine is busy.");
-        List<LocalServer> matching =
-                servers.stream().filter(s -> s.name().equals(stalePeer)).toList();
+        List<LocalServer> matching = servers.stream()
+                .filter(server -> server.name().equals(stalePeer))
+                .toList();
         Processes.end(matching.get(0));
         lab.start(matching);
     }

@@ -1,20 +1,23 @@
 package io.stretchc.drill.codec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.cluster.status.NextStep;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.RecordMapper;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What commands print with {@code --format json}, as far as drills need it. */
+/** Reads the parts of {@code --format json} output that drills need. Unknown fields are ignored. */
 public final class CommandOutput {
     private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.SPARSE);
+    private static final Set<NextStep.Kind> PLAN_KINDS =
+            Set.of(NextStep.Kind.PLAN, NextStep.Kind.PLAN_AWAY, NextStep.Kind.PLAN_LOST);
 
     private CommandOutput() {}
 
@@ -22,33 +25,56 @@ public final class CommandOutput {
     public record Status(
             @JsonProperty("state") String state,
             @JsonProperty("headline") String headline,
-            @JsonProperty("next") List<NextStep> next) {
-        /** The command lines that it suggests, in its order. */
-        public List<String> commands() {
-            return next.stream().flatMap(n -> Stream.ofNullable(n.command())).toList();
+            @JsonProperty("next") List<Suggestion> next) {
+        public boolean isHealthy() {
+            return state.equals("healthy");
         }
 
-        /** Everything that it suggests, in words. */
-        public String advice() {
-            return next.stream().map(NextStep::text).collect(Collectors.joining(" "));
+        /** Returns all suggested command lines, in the order of the output. */
+        public List<String> commands() {
+            return next.stream()
+                    .flatMap(step -> Stream.ofNullable(step.command()))
+                    .toList();
+        }
+
+        /** Returns the suggested {@code plan} command lines, in the order of the output. */
+        public List<String> planCommands() {
+            return next.stream()
+                    .filter(step -> PLAN_KINDS.contains(step.kind()))
+                    .flatMap(step -> Stream.ofNullable(step.command()))
+                    .toList();
+        }
+
+        /** Returns the servers for which the topology must declare a stand-in before the quorum can be restored. */
+        public List<String> serversWithoutStandIn() {
+            return next.stream()
+                    .filter(step -> step.kind() == NextStep.Kind.DECLARE_STAND_INS)
+                    .flatMap(step -> step.servers().stream())
+                    .distinct()
+                    .toList();
         }
     }
 
-    /** Something that {@code status} suggests. */
-    public record NextStep(
-            @JsonProperty("text") String text,
-            @JsonProperty("command") @Nullable String command) {}
+    /** The machine-readable fields of a {@link NextStep}. */
+    public record Suggestion(
+            @JsonProperty("kind") NextStep.Kind kind,
+            @JsonProperty("command") @Nullable String command,
+            @JsonProperty("servers") List<String> servers) {}
 
     /** The output of {@code verify}. */
     public record Verification(@JsonProperty("findings") List<Finding> findings) {}
 
-    /** What {@code verify} found about an invariant. */
+    /** The result of checking one invariant. */
     public record Finding(
             @JsonProperty("code") String code,
             @JsonProperty("verdict") String verdict,
-            @JsonProperty("evidence") String evidence) {}
+            @JsonProperty("evidence") String evidence) {
+        boolean isViolation() {
+            return verdict.equals("broken");
+        }
+    }
 
-    /** Reads an output; empty when the text is something else, such as a fault. */
+    /** Reads the output of a command; empty if the text is something else, such as an error message. */
     public static <T> Optional<T> read(Class<T> type, String text) {
         try {
             return Optional.of(MAPPER.read(MAPPER.parseObject(text), type));
@@ -57,12 +83,18 @@ public final class CommandOutput {
         }
     }
 
-    /** Reads from the output of {@code verify} the evidence of the broken invariants, by code. */
+    /** Reads the output of {@code verify}, and returns the evidence of the violated invariants by code. */
     public static Optional<SortedMap<String, String>> readViolations(String text) {
-        return read(Verification.class, text)
-                .map(v -> v.findings().stream()
-                        .filter(f -> f.verdict().equals("broken"))
-                        .collect(Collectors.toMap(
-                                Finding::code, Finding::evidence, (a, b) -> a + "; " + b, TreeMap::new)));
+        return read(Verification.class, text).map(CommandOutput::violationsOf);
+    }
+
+    private static SortedMap<String, String> violationsOf(Verification verification) {
+        var violations = new TreeMap<String, String>();
+        for (Finding finding : verification.findings()) {
+            if (finding.isViolation()) {
+                violations.merge(finding.code(), finding.evidence(), (first, second) -> first + "; " + second);
+            }
+        }
+        return violations;
     }
 }

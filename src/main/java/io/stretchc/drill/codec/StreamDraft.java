@@ -6,17 +6,19 @@ import io.stretchc.drill.random.RandomDrillStream;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A stream of a drill as a topology declares it, and as a client asks for it. */
+/** Builds the JetStream API requests and the topology entry for a stream of a drill. */
 public final class StreamDraft {
+    public static final String CONSUMER_NAME = "C";
+
     private StreamDraft() {}
 
-    /** What a topology and a request call by the same names. */
+    /** Returns the settings that have the same names in a topology and in the JetStream API. */
     static ObjectNode commonSettings(RandomDrillStream stream) {
         ObjectNode settings = JsonNodeFactory.instance.objectNode();
         settings.put("name", stream.name()).put("storage", stream.inMemory() ? "memory" : "file");
         switch (stream.kind()) {
             case LOG, IDLE -> {
-                // keeps every message
+                // The defaults keep every message.
             }
             case LATEST -> settings.put("max_msgs_per_subject", 1);
             case QUEUE -> settings.put("retention", "workqueue");
@@ -31,10 +33,10 @@ public final class StreamDraft {
     }
 
     /**
-     * The request that creates a stream, or updates it.
+     * Builds the body of STREAM.CREATE or STREAM.UPDATE.
      *
-     * @param tags the tags of its placement; empty for none
-     * @param enabledSettings settings that are true, such as {@code allow_atomic}
+     * @param tags the placement tags; may be empty
+     * @param enabledSettings boolean settings to enable, such as {@code allow_atomic}
      */
     public static String streamRequest(RandomDrillStream stream, List<String> tags, String... enabledSettings) {
         ObjectNode request = commonSettings(stream).put("num_replicas", stream.replicas());
@@ -45,17 +47,17 @@ public final class StreamDraft {
         return request.toString();
     }
 
-    /** The request that creates the consumer of a stream. */
+    /** Builds the body of CONSUMER.DURABLE.CREATE for the stream's consumer. */
     public static String consumerRequest(RandomDrillStream stream) {
         ObjectNode request = JsonNodeFactory.instance.objectNode().put("stream_name", stream.name());
         ObjectNode config = request.putObject("config")
-                .put("durable_name", "C")
+                .put("durable_name", CONSUMER_NAME)
                 .put("ack_policy", "explicit")
                 .put("deliver_policy", "all")
                 .put("replay_policy", "instant");
         switch (stream.consumer()) {
             case NONE, PULL -> {
-                // as its stream
+                // The defaults give a pull consumer.
             }
             case SINGLE -> config.put("num_replicas", 1);
             case MEMORY -> config.put("mem_storage", true);

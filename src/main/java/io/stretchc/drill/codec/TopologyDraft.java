@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** A topology as an operator would change it, for drills that rehearse such a change. */
+/** A mutable copy of a topology, which drills edit as an operator would. */
 public final class TopologyDraft {
-    /** What follows the name of a server in the name of one that is added beside it, or in its place. */
+    /** Is appended to the name of a server to name the one that joins or replaces it. */
     public static final String NEW_SERVER_SUFFIX = "_new";
 
-    /** The stream of {@link TopologyChange#FIVE_REPLICAS}. */
+    /** The name of the stream that {@link TopologyChange#FIVE_REPLICAS} adds. */
     public static final String FIVE_REPLICA_STREAM = "five";
 
     private static final String NEW_ACCOUNT = "NIGHT";
@@ -31,25 +31,29 @@ public final class TopologyDraft {
     private final ObjectNode original;
     private int highestPort;
 
-    /** Begins with a topology without errors. */
+    /** Copies a topology, which must be valid. */
     public TopologyDraft(SourceNode topology) {
         root = (ObjectNode) JsonView.of(topology);
         original = root.deepCopy();
-        root.findValues("ports").forEach(p -> p.forEach(n -> highestPort = Math.max(highestPort, n.asInt())));
+        for (JsonNode ports : root.findValues("ports")) {
+            for (JsonNode port : ports) {
+                highestPort = Math.max(highestPort, port.asInt());
+            }
+        }
     }
 
-    /** Returns whether anything is different, and not only said again, such as tags that are equal. */
+    /** Returns whether the edits had any effect. Swapping equal tags, for example, has none. */
     public boolean isChanged() {
         return !root.equals(original);
     }
 
-    /** The topology as JSON, which is YAML. */
+    /** Returns the topology as JSON, which is valid YAML. */
     @Override
     public String toString() {
         return root.toPrettyString() + "\n";
     }
 
-    /** Makes a change in the site of this name. */
+    /** Applies a change. If it concerns servers, it is made in the given site. */
     public void change(TopologyChange change, String site) {
         ArrayNode servers = serversOf(site);
         ObjectNode first = (ObjectNode) servers.get(0);
@@ -66,25 +70,18 @@ public final class TopologyDraft {
             case THIRD_SITE -> addThirdSite(first);
             case FIVE_REPLICAS -> addFiveReplicaStream();
             case SHRINK -> removeLastServer(servers);
-            case REPLICAS ->
-                lastStream().put("replicas", lastStream().path("replicas").asInt(1) == 3 ? 1 : 3);
+            case REPLICAS -> toggleReplicas(lastStream());
             case PLACEMENT -> assignNextPlacement(lastStream());
-            case ACCOUNT ->
-                root.withArray("accounts")
-                        .addObject()
-                        .put("name", NEW_ACCOUNT)
-                        .putArray("users")
-                        .addObject()
-                        .put("nkey", NEW_ACCOUNT_NKEY);
+            case ACCOUNT -> addAccount();
             case LIMIT -> firstUserAccount().withObject("/jetstream").put("max_streams", NEW_STREAM_LIMIT);
             case UPGRADE -> upgrade();
             case MAINTENANCE -> {
-                // the topology stays
+                // Maintenance does not change the topology.
             }
         }
     }
 
-    /** Gives routes TLS with these files. */
+    /** Enables TLS for routes with the given files. */
     public void secureRoutes(String certificate, String key, String authorities) {
         root.withObject("/tls/cluster")
                 .put("cert_file", certificate)
@@ -92,7 +89,7 @@ public final class TopologyDraft {
                 .put("ca_file", authorities);
     }
 
-    /** Declares this release, and those of the streams that the topology is to declare. */
+    /** Declares the server version, and the streams that are marked as declared. */
     public void declare(List<RandomDrillStream> streams, ServerVersion version) {
         root.withObject("/cluster").put("server_version", version.toString());
         streams.stream().filter(RandomDrillStream::declared).forEach(this::declareStream);
@@ -129,27 +126,27 @@ public final class TopologyDraft {
         }
     }
 
-    /** The stream that was declared last. */
+    /** Returns the stream that was declared last, or a detached node if there is none. */
     private ObjectNode lastStream() {
         ArrayNode streams = root.withArray("streams");
         return streams.isEmpty() ? JSON.objectNode() : (ObjectNode) streams.get(streams.size() - 1);
     }
 
-    /** Gives a stream the placement that follows its own. */
+    /** Gives a stream the placement that is declared after its current one, wrapping around. */
     private void assignNextPlacement(ObjectNode stream) {
         JsonNode placements = root.path("placements");
         int next = 0;
         for (int i = 0; i < placements.size(); i++) {
-            next = placements.path(i).path("name").equals(stream.path("placement"))
-                    ? (i + 1) % placements.size()
-                    : next;
+            if (placements.path(i).path("name").equals(stream.path("placement"))) {
+                next = (i + 1) % placements.size();
+            }
         }
         if (!placements.isEmpty()) {
             stream.set("placement", placements.path(next).path("name"));
         }
     }
 
-    /** The last server leaves, and the one before it gets its tags. */
+    /** Removes the last server and its stand-ins. The server before it takes over its tags. */
     private void removeLastServer(ArrayNode servers) {
         if (servers.size() < 2) {
             return;
@@ -178,7 +175,7 @@ public final class TopologyDraft {
                 .ifPresent(next -> cluster.put("server_version", next.toString()));
     }
 
-    /** The first account that is not the system account. */
+    /** Returns the first account other than the system account, or a detached node if there is none. */
     private ObjectNode firstUserAccount() {
         for (JsonNode account : root.path("accounts")) {
             if (!account.path("system").asBoolean()) {
@@ -197,7 +194,7 @@ public final class TopologyDraft {
         throw new IllegalArgumentException("no site " + site);
     }
 
-    /** Another server like this one. */
+    /** Copies a server, with a new name and free ports. */
     private ObjectNode newServerLike(ObjectNode server) {
         ObjectNode other = server.deepCopy().put("name", server.path("name").asText() + NEW_SERVER_SUFFIX);
         other.remove("unique");
@@ -213,7 +210,7 @@ public final class TopologyDraft {
         }
     }
 
-    /** What is kept ready for the server is kept ready for its successor. */
+    /** Replaces a server by a new one, which also takes over its stand-ins. */
     private void replaceServer(ArrayNode servers, int index) {
         ObjectNode old = (ObjectNode) servers.get(index);
         ObjectNode next = newServerLike(old);
@@ -257,5 +254,14 @@ public final class TopologyDraft {
                 .put("name", "third")
                 .put("dc", "third")
                 .set("servers", JSON.arrayNode().addAll(List.of(server)));
+    }
+
+    private static void toggleReplicas(ObjectNode stream) {
+        stream.put("replicas", stream.path("replicas").asInt(1) == 3 ? 1 : 3);
+    }
+
+    private void addAccount() {
+        ObjectNode account = root.withArray("accounts").addObject().put("name", NEW_ACCOUNT);
+        account.putArray("users").addObject().put("nkey", NEW_ACCOUNT_NKEY);
     }
 }

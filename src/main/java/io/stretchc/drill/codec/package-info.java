@@ -1,3 +1,3 @@
-/** Reads the JSON that commands of a drill print. */
+/** The JSON that drills read and write: output of commands, JetStream API requests and edited topologies. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.drill.codec;

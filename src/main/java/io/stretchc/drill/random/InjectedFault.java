@@ -3,56 +3,51 @@ package io.stretchc.drill.random;
 import java.util.Locale;
 
 /**
- * Something that goes wrong while a plan is carried out.
+ * A fault that a random drill injects while a plan is applied.
  *
- * @param inSecondPhase whether it strikes during the plan for the way back, rather than the one after the loss; in a night of
- *     changes, during the second change
- * @param progressPercent the share of the plan's steps after which it strikes
- * @param target the server, site or stream that it strikes; empty when it strikes {@code apply}
- * @param durationSeconds how long it lasts, where it lasts
+ * @param progressPercent the share of the plan's steps after which the fault is injected
+ * @param target the affected server, site or stream; empty if the kind needs none
+ * @param durationSeconds how long the fault lasts; 0 if it is instantaneous or permanent
  */
-public record InjectedFault(Kind kind, boolean inSecondPhase, int progressPercent, String target, int durationSeconds) {
-    /** The kinds of troubles. */
+public record InjectedFault(Kind kind, Phase phase, int progressPercent, String target, int durationSeconds) {
+    /** The part of a drill in which a fault is injected. */
+    public enum Phase {
+        /** The failover, or the first planned change. */
+        FIRST,
+        /** The failback, or the second planned change. */
+        SECOND
+    }
+
+    /** The kinds of faults. Their names are printed, and their order decides which one a seed selects. */
     public enum Kind {
-        /** {@code apply} is killed, and started again. */
+        /** {@code apply} is killed and started again. */
         KILL_APPLY,
-        /** A survivor stops for a while, as a virtual machine that is moved, and goes on. */
+        /** A survivor freezes for a while, like a virtual machine during a migration. */
         PAUSE,
         /** A survivor is killed and started again. */
         RESTART,
-        /** A survivor is killed, and starts again with an empty disk. */
+        /** A survivor is killed and started again with an empty disk. */
         WIPE,
-        /** A lost server starts, and is stopped after a while. */
+        /** A lost server starts, and is killed again after a while. */
         LATE_RETURN,
         /** Another client creates a stream. */
         CREATE_STREAM,
         /** Another client deletes a stream. */
         DELETE_STREAM,
-        /** The disk of a survivor is almost full; later, it has room again. */
+        /** The disk of a survivor is almost full for a while. */
         FULL_DISK,
-        /** A site is killed; it starts again after a while, unless it is given up. */
+        /** A site is killed. It starts again after a while, unless the drill's loss is permanent. */
         LOSE_SITE,
-        /** A colleague moves all leaders. */
+        /** Another operator makes all leaders step down. */
         MOVE_LEADERS,
-        /** A colleague gives a stream another number of replicas. */
+        /** Another operator changes the number of replicas of a stream. */
         EDIT_STREAM,
-        /** A colleague removes a replica from a stream. */
+        /** Another operator removes a peer from a stream. */
         REMOVE_PEER
     }
 
-    /**
-     * The trouble in words.
-     *
-     * @param planned whether its night is one of changes
-     */
-    public String title(boolean planned) {
-        return describeFault() + " at " + progressPercent + " % of the "
-                + (planned
-                        ? (inSecondPhase ? "second" : "first") + " change"
-                        : "way " + (inSecondPhase ? "back" : "out"));
-    }
-
-    private String describeFault() {
+    /** Describes the fault without its timing, such as {@code pause us_1 for 5 s}. */
+    String title() {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')
                 + (target.isEmpty() ? "" : " " + target)
                 + (durationSeconds == 0 ? "" : " for " + durationSeconds + " s");

@@ -1,15 +1,15 @@
 package io.stretchc.drill.random;
 
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of a night.
+ * A stream that a drill creates.
  *
- * @param inMemory whether it is kept in memory instead of in files
- * @param tags the tags of its placement; empty when any server may hold it
- * @param origin the stream that it copies, for a mirror or a stream with a source
- * @param declared whether the topology has it; otherwise a client makes it
+ * @param tags the tags of its placement; empty if any server may hold it
+ * @param origin the stream that it mirrors or sources; null for none
+ * @param declared whether the topology declares it; otherwise a client creates it
  */
 public record RandomDrillStream(
         String name,
@@ -20,7 +20,7 @@ public record RandomDrillStream(
         @Nullable String origin,
         Consumer consumer,
         boolean declared) {
-    /** What a stream keeps, and where its messages come from. */
+    /** Which messages a stream keeps, and where they come from. The names are printed. */
     public enum Kind {
         /** Every message. */
         LOG,
@@ -30,45 +30,61 @@ public record RandomDrillStream(
         QUEUE,
         /** Messages until every consumer has acknowledged them, and none without a consumer. */
         INTEREST,
-        /** What another stream keeps, under the same sequences. */
+        /** A mirror of another stream. */
         MIRROR,
-        /** What another stream keeps, under sequences of its own. */
+        /** A stream that has another one as its source. */
         SOURCING,
-        /** Nothing: another client will delete it. */
+        /** No messages: another client creates or deletes the stream. */
         IDLE
     }
 
-    /** Consumers that exist besides that of the load. */
+    /**
+     * The consumer that a stream has besides that of the load. The names are printed, and seeds depend on their order.
+     */
     public enum Consumer {
         NONE,
-        /** One that clients ask for messages, with the replicas of its stream. */
+        /** A pull consumer with as many replicas as its stream. */
         PULL,
-        /** One with a single replica. */
+        /** A pull consumer with one replica. */
         SINGLE,
-        /** One whose state is kept in memory. */
+        /** A pull consumer whose state is kept in memory. */
         MEMORY,
-        /** One that sends messages to a subject, to which nobody listens. */
+        /** A push consumer without a subscriber. */
         PUSH
     }
 
-    /** A stream in files that keeps every message, and has no consumer. */
+    /** Creates an undeclared stream with file storage that keeps every message and has no consumer. */
     public static RandomDrillStream log(String name, int replicas, List<String> tags) {
-        return new RandomDrillStream(name, Kind.LOG, replicas, false, tags, null, Consumer.NONE, false);
+        return undeclared(name, Kind.LOG, replicas, tags);
     }
 
-    /** Returns whether the load sends to it. */
+    static RandomDrillStream undeclared(String name, Kind kind, int replicas, List<String> tags) {
+        return new RandomDrillStream(
+                name, kind, replicas, /* inMemory= */ false, tags, null, Consumer.NONE, /* declared= */ false);
+    }
+
     public boolean receivesLoad() {
         return origin == null && kind != Kind.IDLE;
     }
 
-    /** The stream in words, such as {@code N1 (R3 log in files on ha:1)}. */
+    /** Describes the stream, such as {@code N1 (R3 log in memory on ha:1)}. */
     public String title() {
-        return name + (declared ? " (declared, R" : " (R") + replicas + " "
-                + kind.name().toLowerCase(java.util.Locale.ROOT)
-                + (origin == null ? "" : " of " + origin) + (inMemory ? " in memory" : "")
-                + (tags.isEmpty() ? "" : " on " + String.join(", ", tags))
-                + (consumer == Consumer.NONE
-                        ? ""
-                        : ", consumer " + consumer.name().toLowerCase(java.util.Locale.ROOT)) + ")";
+        var title = new StringBuilder(name)
+                .append(declared ? " (declared, R" : " (R")
+                .append(replicas);
+        title.append(' ').append(kind.name().toLowerCase(Locale.ROOT));
+        if (origin != null) {
+            title.append(" of ").append(origin);
+        }
+        if (inMemory) {
+            title.append(" in memory");
+        }
+        if (!tags.isEmpty()) {
+            title.append(" on ").append(String.join(", ", tags));
+        }
+        if (consumer != Consumer.NONE) {
+            title.append(", consumer ").append(consumer.name().toLowerCase(Locale.ROOT));
+        }
+        return title.append(')').toString();
     }
 }

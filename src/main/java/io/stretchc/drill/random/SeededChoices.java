@@ -5,17 +5,17 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Decisions of a seed. Each has a name and depends on no other, so that a new decision leaves the old ones of a seed as
- * they were.
+ * Makes pseudo-random decisions. Each depends only on the seed and its own name, so that adding a decision does not
+ * change the others.
  */
 record SeededChoices(long seed) {
-    /** A number from 0 up to, but not including, {@code limit}. */
+    /** Returns a number from 0 up to, but not including, {@code limit}. */
     int below(int limit, String decision) {
         long bits = ByteBuffer.wrap(Sha256.bytes(seed + " " + decision)).getLong();
         return (int) Long.remainderUnsigned(bits, limit);
     }
 
-    /** A number between two others, both included. */
+    /** Returns a number from {@code min} to {@code max}, both included. */
     int between(int min, int max, String decision) {
         return min + below(max - min + 1, decision);
     }

@@ -1,10 +1,13 @@
 package io.stretchc.drill.random;
 
-/** A change of a running cluster that drills rehearse. All but the last are edits of its topology. */
+/**
+ * A planned change that a drill can make. All but {@link #MAINTENANCE} edit the topology. The names are printed, and
+ * their order decides which one a seed selects.
+ */
 public enum TopologyChange {
     /** A site gets another server. */
     GROW,
-    /** A server gets another name, and so becomes another server. */
+    /** A server is renamed, which makes it a new peer. */
     RENAME,
     /** Two servers of a site exchange their tags. */
     RETAG,
@@ -12,11 +15,11 @@ public enum TopologyChange {
     READDRESS,
     /** All servers of a site are replaced by others. */
     MOVE_SITE,
-    /** A small third site gets a vote. */
+    /** A third site with one voter is added. */
     THIRD_SITE,
     /** The topology gets another stream, with five replicas on any servers. */
     FIVE_REPLICAS,
-    /** A site has one server less, and another one takes over its tags. */
+    /** A server is removed from a site, and another one takes over its tags. */
     SHRINK,
     /** A stream gets more replicas, or fewer. */
     REPLICAS,
@@ -26,8 +29,8 @@ public enum TopologyChange {
     ACCOUNT,
     /** An account gets a limit. */
     LIMIT,
-    /** All servers get the newest release of the next minor version. */
+    /** All servers are upgraded to the newest patch of the next minor version. */
     UPGRADE,
-    /** A site is relieved, stopped and started again. */
+    /** A site is drained, stopped and started again. */
     MAINTENANCE
 }

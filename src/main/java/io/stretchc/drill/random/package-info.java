@@ -1,3 +1,3 @@
-/** Nights at random: what is lost, and what else goes wrong, decided by a seed. */
+/** Generates random drills from a seed: their streams, losses, changes and injected faults. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.drill.random;

@@ -1,62 +1,68 @@
 package io.stretchc.drill.render;
 
-import static io.stretchc.platform.json.JsonResult.all;
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Stage;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.template.Template;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Renders drills as JUnit XML, which every build server shows: a suite for each drill, a case for each of its stages.
- */
+/** Renders drills as JUnit XML for build servers: a test suite for each drill, and a test case for each stage. */
 public final class DrillJunit {
     private DrillJunit() {}
 
-    /** The suites. */
+    private record TestSuites(@JsonProperty("suites") List<TestSuite> suites) {}
+
+    /** A drill, as {@code junit.xml.j2} reads it. */
+    private record TestSuite(
+            @JsonProperty("name") String name,
+            @JsonProperty("class_name") String className,
+            @JsonProperty("failures") long failures,
+            @JsonProperty("seconds") String seconds,
+            @JsonProperty("cases") List<TestCase> cases) {}
+
+    /**
+     * A stage or the outcome of a drill, as {@code junit.xml.j2} reads it.
+     *
+     * @param failure the failure message; empty if the case passed
+     */
+    private record TestCase(
+            @JsonProperty("name") String name,
+            @JsonProperty("seconds") String seconds,
+            @JsonProperty("failure") String failure,
+            @JsonProperty("output") String output) {}
+
     public static String render(List<DrillReport> reports) {
-        return Template.html(PackagedText.of("render/junit.xml.j2"))
-                .render(fields("suites", all(reports, DrillJunit::testSuite)));
+        List<TestSuite> suites = reports.stream().map(DrillJunit::testSuite).toList();
+        return Template.html(PackagedText.of("render/junit.xml.j2")).render(JsonResult.toMap(new TestSuites(suites)));
     }
 
-    private static Map<String, @Nullable Object> testSuite(DrillReport report) {
-        var cases = new ArrayList<Object>();
-        int failures = 0;
-        long nanos = 0;
+    private static TestSuite testSuite(DrillReport report) {
+        var cases = new ArrayList<TestCase>();
         for (Stage stage : report.stages()) {
-            cases.add(testCase(
-                    stage.name(),
-                    stage.nanos(),
-                    stage.asExpected() ? "" : "exit code " + stage.exitCode(),
-                    stage.output()));
-            failures += stage.asExpected() ? 0 : 1;
-            nanos += stage.nanos();
+            String failure = stage.asExpected() ? "" : "exit code " + stage.exitCode();
+            cases.add(testCase(stage.name(), stage.nanos(), failure, stage.output()));
         }
-        boolean passed = report.outcome().good();
-        cases.add(testCase("outcome", 0, passed ? "" : report.outcome().title(), report.failures()));
-        return fields(
-                "name", "drill " + report.scenario() + " " + report.version(),
-                "type",
-                        "drill." + report.scenario().replace(' ', '.') + "-"
-                                + report.version().replace('.', '-'),
-                "failures", failures + (passed ? 0 : 1),
-                "seconds", seconds(nanos),
-                "cases", cases);
+        cases.add(testCase(
+                "outcome", 0, report.outcome().good() ? "" : report.outcome().title(), report.failures()));
+        return new TestSuite(
+                "drill " + report.scenario() + " " + report.version(),
+                "drill." + report.scenario().replace(' ', '.') + "-"
+                        + report.version().replace('.', '-'),
+                cases.stream().filter(testCase -> !testCase.failure().isEmpty()).count(),
+                seconds(report.stages().stream().mapToLong(Stage::nanos).sum()),
+                cases);
     }
 
-    private static Map<String, @Nullable Object> testCase(
-            String name, long nanos, String failure, List<String> output) {
+    private static TestCase testCase(String name, long nanos, String failure, List<String> output) {
         String text =
                 output.stream().flatMap(String::lines).map(Messages::shown).collect(Collectors.joining("\n"));
-        return fields("name", name, "seconds", seconds(nanos), "failure", failure, "said", text);
+        return new TestCase(name, seconds(nanos), failure, text);
     }
 
     private static String seconds(long nanos) {

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 public final class DrillText {
     private DrillText() {}
 
-    /** One drill. */
     public static String of(DrillReport report, Screen screen) {
         var text = new TextLines();
         String subtitle = Messages.shown(report.subtitle());
@@ -40,8 +39,9 @@ public final class DrillText {
                             + Messages.seconds(rto.streamRecovery()));
             columns.add("healthy again", Messages.seconds(rto.fullReplication()) + " after the loss");
         }
-        if (report.rpo() != null) {
-            columns.add("RPO", describeRpo(report));
+        Rpo rpo = report.rpo();
+        if (rpo != null) {
+            columns.add("RPO", describeRpo(rpo));
         }
         report.appliedPlans().forEach(a -> columns.add("apply " + a.scenario(), describeApply(a)));
         text.add(columns.text("  "));
@@ -52,10 +52,22 @@ public final class DrillText {
         return screen.lines(text.toString());
     }
 
-    /** Many drills, one line each. */
+    /** Renders a table with one row for each drill, followed by their failures. */
     public static String table(List<DrillReport> reports, Screen screen) {
         Columns table = screen.table();
-        table.add("version scenario technique outcome detect plan meta streams RTO whole lost added".split(" "));
+        table.add(
+                "version",
+                "scenario",
+                "technique",
+                "outcome",
+                "detect",
+                "plan",
+                "meta",
+                "streams",
+                "RTO",
+                "whole",
+                "lost",
+                "added");
         for (DrillReport report : reports) {
             var cells = new ArrayList<>(List.of(report.version(), report.scenario()));
             cells.add(report.technique().isEmpty() ? "-" : report.technique());
@@ -75,7 +87,7 @@ public final class DrillText {
             }
             cells.add(report.rpo() == null ? "-" : String.valueOf(report.rpo().lost()));
             long addedMillis = report.appliedPlans().isEmpty()
-                    ? -1
+                    ? AppliedPlan.UNKNOWN
                     : report.appliedPlans().get(0).addedMillis();
             cells.add(addedMillis < 0 ? "-" : addedMillis + " ms");
             table.add(cells.toArray(String[]::new));
@@ -88,26 +100,23 @@ public final class DrillText {
         return text.toString();
     }
 
-    static String describeRpo(DrillReport report) {
-        Rpo rpo = report.rpo();
-        return rpo == null
-                ? "unknown"
-                : rpo.lost() == 0
-                        ? "0 messages lost"
-                        : Messages.text(
-                                "%s messages lost, %s; survivors held or acknowledged %s of them",
-                                rpo.lost(), Messages.seconds(Math.round(rpo.seconds() * 1e9)), rpo.lostUnexpectedly());
+    private static String describeRpo(Rpo rpo) {
+        if (rpo.lost() == 0) {
+            return "0 messages lost";
+        }
+        return Messages.text(
+                "%s messages lost, %s; survivors held or acknowledged %s of them",
+                rpo.lost(), Messages.seconds(Math.round(rpo.seconds() * 1e9)), rpo.lostUnexpectedly());
     }
 
     static String describeApply(AppliedPlan apply) {
         return Messages.seconds(apply.millis() * 1_000_000) + " in "
                 + apply.steps().size() + " steps"
-                + (apply.addedMillis() < 0 ? "" : "; stretchc added " + apply.addedMillis() + " ms")
+                + (apply.isOverheadKnown() ? "; stretchc added " + apply.addedMillis() + " ms" : "")
                 + (apply.kills() == 0 ? "" : ", killed " + apply.kills() + " times")
                 + (apply.attempts() < 2 ? "" : ", in " + apply.attempts() + " tries");
     }
 
-    /** The longest time without an ack. */
     static String describeOutage(StreamTimeline stream) {
         return Messages.seconds(stream.longestOutage().nanos())
                 + (stream.longestOutage().ended() ? "" : ", until the end");

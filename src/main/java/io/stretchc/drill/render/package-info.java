@@ -1,4 +1,3 @@
-@NullMarked
+/** Renders the reports of drills as text, JSON, HTML and JUnit XML. */
+@org.jspecify.annotations.NullMarked
 package io.stretchc.drill.render;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,31 +1,28 @@
 package io.stretchc.drill.report;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.recovery.journal.Entry;
 import java.util.List;
 
 /**
- * A plan that was carried out, as its journal shows it.
+ * The timing of an applied plan, according to its journal.
  *
- * @param scenario the scenario of the plan
- * @param millis time from the first line of the journal to its end
- * @param addedMillis the part of that time that stretchc added to the cluster's own; -1 when the journal does not say
- * @param kills how often the run was killed
- * @param attempts how often it was started, not counting kills: 1, unless a run stopped part-way or the plan was stale and made again
+ * @param millis the time from the first journal entry to the last
+ * @param addedMillis the part of that time that was the overhead of stretchc, or {@link #UNKNOWN}
+ * @param kills how often the drill killed {@code apply}
+ * @param attempts how often {@code apply} ran to its exit: 1, unless it stopped part-way or the plan became stale
  */
 public record AppliedPlan(
-        @JsonProperty("scenario") String scenario,
-        @JsonProperty("millis") long millis,
-        @JsonProperty("added_millis") long addedMillis,
-        @JsonProperty("kills") int kills,
-        @JsonProperty("tries") int attempts,
-        @JsonProperty("steps") List<StepTime> steps) {
-    /**
-     * A step of the plan.
-     *
-     * @param completion called, held already, or done by an earlier run that was interrupted
-     */
-    public record StepTime(
-            @JsonProperty("step") String step,
-            @JsonProperty("millis") long millis,
-            @JsonProperty("how") String completion) {}
+        String scenario, long millis, long addedMillis, int kills, int attempts, List<StepTime> steps) {
+    public static final long UNKNOWN = -1;
+
+    /** The time that one step took, summed over all runs. */
+    public record StepTime(String step, long millis, Entry.How completion) {
+        public StepTime plusMillis(long more) {
+            return new StepTime(step, millis + more, completion);
+        }
+    }
+
+    public boolean isOverheadKnown() {
+        return addedMillis >= 0;
+    }
 }

@@ -6,43 +6,55 @@ import io.stretchc.lab.ledger.Divergence;
 import io.stretchc.lab.ledger.Interval;
 import java.util.List;
 
-/** The output of {@code lab audit}, as far as a drill needs it. */
+/** The parts of the JSON output of {@code lab audit} that a drill needs. */
 public record AuditOutput(
         @JsonProperty("verdict") AuditReport.Verdict verdict,
         @JsonProperty("streams") List<Stream> streams) {
     /** The findings about one stream. */
     public record Stream(
-            String name,
-            Lost lost,
-            Messages duplicated,
-            Messages unexpected,
-            List<Divergence> diverged,
-            List<Floor> ackFloorsBack) {
-        /** The number of consumers whose ack floor went back. A position among lost messages is worth nothing. */
+            @JsonProperty("name") String name,
+            @JsonProperty("lost") Lost lost,
+            @JsonProperty("duplicated") Messages duplicated,
+            @JsonProperty("unexpected") Messages unexpected,
+            @JsonProperty("diverged") List<Divergence> diverged,
+            @JsonProperty("ack_floors_back") List<Floor> ackFloorRegressions) {
+        /** Counts the consumers whose ack floor is still too low. Where messages are lost, ack floors mean nothing. */
         long lastingAckFloorRegressions() {
             return lost.messages() > 0
                     ? 0
-                    : ackFloorsBack.stream().filter(Floor::lasting).count();
+                    : ackFloorRegressions.stream().filter(Floor::lasting).count();
         }
 
-        /** The number of other faults: messages stored twice or never sent, copies that differ. */
+        /** Counts duplicated messages, messages that were never sent, and diverged replicas. */
         long otherViolations() {
             return duplicated.messages() + unexpected.messages() + diverged.size();
         }
     }
 
-    /** Acknowledged messages that are gone, by their place in the stream. */
-    public record Lost(long messages, Messages prefix, Messages middle, Messages postfix, double rpoSeconds) {
-        java.util.stream.Stream<Interval> intervals() {
-            return java.util.stream.Stream.of(prefix, middle, postfix)
-                    .flatMap(m -> m.intervals().stream())
-                    .map(Interval::parse);
+    /** The acknowledged messages that are lost, by their position in the stream. */
+    public record Lost(
+            @JsonProperty("messages") long messages,
+            @JsonProperty("prefix") Messages prefix,
+            @JsonProperty("middle") Messages middle,
+            @JsonProperty("postfix") Messages postfix,
+            @JsonProperty("rpo_seconds") double rpoSeconds) {
+        List<Interval> intervals() {
+            return List.of(prefix, middle, postfix).stream()
+                    .flatMap(part -> part.intervals().stream())
+                    .map(Interval::parse)
+                    .toList();
         }
     }
 
-    /** Messages, of which only some are named when there are very many. */
-    public record Messages(long messages, List<String> intervals) {}
+    /** A number of messages. If there are very many, the intervals list only some of them. */
+    public record Messages(
+            @JsonProperty("messages") long messages,
+            @JsonProperty("intervals") List<String> intervals) {}
 
-    /** An ack floor that went back, for a while or for good. */
-    public record Floor(boolean lasting) {}
+    /**
+     * An ack floor that went back.
+     *
+     * @param lasting whether it was still too low at the time of the audit
+     */
+    public record Floor(@JsonProperty("lasting") boolean lasting) {}
 }

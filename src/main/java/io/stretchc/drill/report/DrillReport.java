@@ -6,57 +6,61 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The report of a drill.
+ * The results of a drill.
  *
- * @param scenario the word of the scenario, such as recover
- * @param version the version of the servers
- * @param technique the way in which the meta group got its quorum; empty when no plan was made
- * @param subtitle a few words that follow the scenario's name, such as {@code without us}
- * @param startedAt wall-clock time when the load began, as RFC 3339
+ * @param scenario the name of the scenario, such as {@code recover}
+ * @param version the nats-server version
+ * @param technique how the meta group regained its quorum; empty if no plan was created
+ * @param subtitle the words that follow the scenario's name in titles, such as {@code without us}
+ * @param startedAt when the load began, in RFC 3339 format; empty if it did not
  * @param killApply whether {@code apply} was killed at every step
  * @param rate messages per second
- * @param planReadingMinutes the minutes in which a person reads the first plan, which a drill does not wait for; 0 if there is none
- * @param failures what went wrong, as sentences; empty when everything went well
+ * @param planReadingMinutes the estimated time that an operator needs to read the first plan, which a drill does not
+ *     wait for; 0 if there is no plan
+ * @param failures what went wrong, one sentence each
+ * @param rto null if no server was killed
+ * @param rpo null if the drill ended before the audit
  */
 public record DrillReport(
-        @JsonProperty("scenario") String scenario,
-        @JsonProperty("cluster") String cluster,
-        @JsonProperty("server_version") String version,
-        @JsonProperty("technique") String technique,
-        @JsonProperty("about") String subtitle,
-        @JsonProperty("began") String startedAt,
-        @JsonProperty("kill_apply") boolean killApply,
-        @JsonProperty("rate") int rate,
-        @JsonProperty("plan_reading_minutes") int planReadingMinutes,
-        @JsonProperty("outcome") Outcome outcome,
-        @JsonProperty("faults") List<String> failures,
-        @JsonProperty("rto") @Nullable Rto rto,
-        @JsonProperty("rpo") @Nullable Rpo rpo,
-        @JsonProperty("marks") List<Milestone> marks,
-        @JsonProperty("applied") List<AppliedPlan> appliedPlans,
-        @JsonProperty("stages") List<Stage> stages,
-        @JsonProperty("streams") List<StreamTimeline> streams) {
-    /** The outcome of a drill. */
+        String scenario,
+        String cluster,
+        String version,
+        String technique,
+        String subtitle,
+        String startedAt,
+        boolean killApply,
+        int rate,
+        int planReadingMinutes,
+        Outcome outcome,
+        List<String> failures,
+        @Nullable Rto rto,
+        @Nullable Rpo rpo,
+        List<Milestone> milestones,
+        List<AppliedPlan> appliedPlans,
+        List<Stage> stages,
+        List<StreamTimeline> streams) {
+    /** How a drill ended. */
     public enum Outcome {
-        /** Everything went as it must. */
+        /** All commands succeeded, and all guarantees held. */
         @JsonProperty("passed")
         PASSED,
-        /** The version cannot bridge an absence, so the plan was refused; everything else went as it must. */
+        /**
+         * The plan for a temporary failover was refused, because the server version does not support one. Everything
+         * else passed.
+         */
         @JsonProperty("refused_as_it_must")
         REFUSED_AS_IT_MUST,
-        /** An invariant or a promise to the writers is broken. */
+        /** An invariant was violated, or a guarantee to the writers. */
         @JsonProperty("broken")
         BROKEN,
-        /** A command did not do what it should. */
+        /** A command failed, or a wait timed out. */
         @JsonProperty("stopped")
         STOPPED;
 
-        /** Returns whether the drill passed. */
         public boolean good() {
             return this == PASSED || this == REFUSED_AS_IT_MUST;
         }
 
-        /** The outcome in words. */
         public String title() {
             return switch (this) {
                 case PASSED -> "passed";

@@ -5,53 +5,52 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A moment of a drill.
+ * A point in time during a drill.
  *
  * @param at nanoseconds since the load began
  */
-public record Milestone(
-        @JsonProperty("kind") Kind kind, @JsonProperty("at") long at) {
-    /** The moment from which clients may have to wait: of the kill, or of the change. */
-    public static Optional<Long> disruptionTime(List<Milestone> marks) {
-        return marks.stream()
+public record Milestone(Kind kind, long at) {
+    /** Returns when clients could first be affected: the time of the kill, or the start of the planned change. */
+    public static Optional<Long> disruptionTime(List<Milestone> milestones) {
+        return milestones.stream()
                 .filter(m -> m.kind == Kind.KILLED || m.kind == Kind.CHANGE_STARTED)
                 .map(Milestone::at)
                 .findFirst();
     }
 
-    /** The kinds of moments. */
+    /** The kinds of milestones, in the order in which they usually occur. */
     public enum Kind {
-        /** The site was killed. */
+        /** The site or server was killed. */
         @JsonProperty("killed")
         KILLED("the site is killed"),
-        /** Nothing is lost: a change of a healthy cluster was begun. */
+        /** A planned change of a healthy cluster began. */
         @JsonProperty("changed")
         CHANGE_STARTED("the change begins"),
-        /** The loss was noticed. */
+        /** The loss became visible in observations. */
         @JsonProperty("detected")
         DETECTED("the loss is noticed"),
-        /** The plan was written. */
+        /** The plan for the failover or the change was created. */
         @JsonProperty("planned")
         PLANNED("the plan is ready"),
-        /** A meta leader was there again. */
+        /** The meta group had a leader again. */
         @JsonProperty("meta_leader")
         META_LEADER_ELECTED("a meta leader is elected"),
-        /** The plan was carried out. */
+        /** The plan for the failover or the change was applied. */
         @JsonProperty("applied")
         APPLIED("the plan is carried out"),
-        /** What was down was started by hand, since no plan does it. */
+        /** Servers were started without a plan. */
         @JsonProperty("started")
         STARTED_MANUALLY("servers are started by hand"),
-        /** The plan for the way back was written. */
+        /** The failback plan was created. */
         @JsonProperty("back_planned")
         FAILBACK_PLANNED("the plan for the way back is ready"),
-        /** The plan for the way back was carried out. */
+        /** The failback plan was applied. */
         @JsonProperty("back")
         FAILBACK_APPLIED("the site is back"),
         /** The invariants were checked. */
         @JsonProperty("verified")
         VERIFIED("the cluster is verified"),
-        /** The load ended. */
+        /** The load was stopped. */
         @JsonProperty("ended")
         LOAD_ENDED("the load ends");
 
@@ -61,7 +60,6 @@ public record Milestone(
             this.title = title;
         }
 
-        /** The moment in words. */
         public String title() {
             return title;
         }

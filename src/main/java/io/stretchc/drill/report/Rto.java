@@ -1,28 +1,28 @@
 package io.stretchc.drill.report;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.lab.ledger.StreamTimeline;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The time for which clients waited after a loss, from the kill until the last stream acknowledged again, split into what they waited for. The parts follow each other and add up; a part during which no client had to wait is zero. All values are nanoseconds.
+ * The recovery time that a drill achieved: from the kill until the last stream acknowledged messages again. It is split
+ * into four consecutive phases. A phase during which no client had to wait is zero. All times are in nanoseconds.
  *
- * @param detection until the loss was noticed
- * @param planning until the plan was written; in a drill no person has to read it
- * @param metaElection until there was a meta leader
- * @param streamRecovery until the last stream acknowledged again
- * @param fullReplication from the kill until every replica was there again: by the plan itself for a site that is given up, by the way back for one whose absence was bridged
- * @param allStreamsRecovered whether every stream acknowledged again
+ * @param detection until the loss was detected
+ * @param planning until the plan was created; in a drill, no operator has to read it
+ * @param metaElection until the meta group had a leader
+ * @param streamRecovery until the last stream acknowledged messages again
+ * @param fullReplication not a phase, but the time from the kill until all streams had all their replicas again
+ * @param allStreamsRecovered whether every stream acknowledged messages again before the load ended
  */
 public record Rto(
-        @JsonProperty("detection") long detection,
-        @JsonProperty("decision") long planning,
-        @JsonProperty("meta") long metaElection,
-        @JsonProperty("streams") long streamRecovery,
-        @JsonProperty("whole") long fullReplication,
-        @JsonProperty("ended") boolean allStreamsRecovered) {
-    /** Computes the times from these moments; empty when nothing was killed. */
+        long detection,
+        long planning,
+        long metaElection,
+        long streamRecovery,
+        long fullReplication,
+        boolean allStreamsRecovered) {
+    /** Computes the phases from the milestones of a drill; empty if no server was killed. */
     public static Optional<Rto> of(List<Milestone> milestones, List<StreamTimeline> streams) {
         Optional<Long> killed = timeOf(milestones, Milestone.Kind.KILLED);
         if (killed.isEmpty()) {
@@ -44,12 +44,7 @@ public record Rto(
                 planned,
                 recoveredAt,
                 timeOf(milestones, Milestone.Kind.META_LEADER_ELECTED).orElse(planned));
-        long replicated = timeOf(milestones, Milestone.Kind.APPLIED)
-                .filter(a -> a >= recoveredAt
-                        || timeOf(milestones, Milestone.Kind.FAILBACK_APPLIED).isEmpty())
-                .or(() -> timeOf(milestones, Milestone.Kind.FAILBACK_APPLIED))
-                .or(() -> timeOf(milestones, Milestone.Kind.VERIFIED))
-                .orElse(killedAt);
+        long replicated = timeOfFullReplication(milestones, recoveredAt).orElse(killedAt);
         boolean allStreamsRecovered =
                 streams.stream().allMatch(s -> s.longestOutage().ended());
         return Optional.of(new Rto(
@@ -72,8 +67,20 @@ public record Rto(
                 .findFirst();
     }
 
-    /** The time from the kill until the last stream acknowledged again. */
+    /** Returns the sum of the four phases. */
     public long total() {
         return detection + planning + metaElection + streamRecovery;
+    }
+
+    /**
+     * The failover plan restores all replicas, unless some stream recovered only after it, and so needed the failback. A site
+     * that was started manually counts as replicated once it is verified.
+     */
+    private static Optional<Long> timeOfFullReplication(List<Milestone> milestones, long recoveredAt) {
+        Optional<Long> failback = timeOf(milestones, Milestone.Kind.FAILBACK_APPLIED);
+        return timeOf(milestones, Milestone.Kind.APPLIED)
+                .filter(appliedAt -> appliedAt >= recoveredAt || failback.isEmpty())
+                .or(() -> failback)
+                .or(() -> timeOf(milestones, Milestone.Kind.VERIFIED));
     }
 }

@@ -1,21 +1,14 @@
 package io.stretchc.drill.report;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * One part of a drill: a command line of this program, or an action without one.
+ * One command that a drill ran, or one action that is not a command.
  *
- * @param command the words of the command line, as a person would type them; empty when it is no command
- * @param exitCode the exit code of the command
- * @param asExpected whether the exit code is an expected one
+ * @param command the command line; empty for an action
+ * @param asExpected whether the drill expected this exit code
  * @param nanos the duration
  * @param output the last lines of the output
  */
 public record Stage(
-        @JsonProperty("name") String name,
-        @JsonProperty("words") List<String> command,
-        @JsonProperty("exit") int exitCode,
-        @JsonProperty("as_expected") boolean asExpected,
-        @JsonProperty("nanos") long nanos,
-        @JsonProperty("said") List<String> output) {}
+        String name, List<String> command, int exitCode, boolean asExpected, long nanos, List<String> output) {}

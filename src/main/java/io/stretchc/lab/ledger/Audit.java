@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Compares what streams contain with the ledger. */
+/** Compares the content of streams with the ledger of a load. */
 public final class Audit {
     private Audit() {}
 
     /**
-     * Audits all streams of the ledger.
+     * Audits all streams of a ledger.
      *
-     * @param replicas the copies of each stream of the header, in its order
+     * @param replicas what was read of each stream, in the order of the ledger's header
      */
     public static AuditReport of(LedgerIndex ledger, List<StreamCopies> replicas) {
         var streams = new ArrayList<StreamAudit>();
@@ -23,56 +23,56 @@ public final class Audit {
         return new AuditReport(ledger.header(), ledger.ended(), ledger.torn(), streams, ledger.moves());
     }
 
-    private static StreamAudit auditStream(LedgerIndex ledger, int index, StreamCopies replicas) {
-        Header.Stream stream = ledger.header().streams().get(index);
+    /** Compares the leader's replica with the ledger, and each follower's replica with the leader's. */
+    private static StreamAudit auditStream(LedgerIndex ledger, int streamIndex, StreamCopies replicas) {
+        Header.Stream stream = ledger.header().streams().get(streamIndex);
         Readback leader = replicas.leader();
-        var storedMessages =
-                new StoredMessages(ledger, index, leader == null ? Readback.ofDeletedStream(ledger) : leader);
-        var classifier = new MessageClassifier(ledger, index, storedMessages, replicas);
+        var stored =
+                new StoredMessages(ledger, streamIndex, leader == null ? Readback.ofDeletedStream(ledger) : leader);
+        var classifier = new MessageClassifier(ledger, streamIndex, stored, replicas);
         var divergences = new ArrayList<Divergence>();
         var behind = new TreeMap<String, Long>();
         var lostButHeld = new TreeMap<String, Long>();
-        var messageCounts = new TreeMap<String, Integer>();
+        var messagesByServer = new TreeMap<String, Integer>();
         if (leader != null) {
-            messageCounts.put(leader.server(), leader.messages.size());
+            messagesByServer.put(leader.server(), leader.messages().size());
         }
-        for (Readback other : replicas.others()) {
-            messageCounts.put(other.server(), other.messages.size());
+        for (Readback follower : replicas.others()) {
+            messagesByServer.put(follower.server(), follower.messages().size());
             if (leader != null) {
-                ReplicaComparison comparison = ReplicaComparison.of(leader, other);
+                ReplicaComparison comparison = ReplicaComparison.of(leader, follower);
                 Optional.ofNullable(comparison.divergence()).ifPresent(divergences::add);
-                behind.put(other.server(), comparison.behind());
-                lostButHeld.put(other.server(), classifier.countLostMessagesOn(other));
+                behind.put(follower.server(), comparison.behind());
+                lostButHeld.put(follower.server(), classifier.countLostMessagesOn(follower));
             }
         }
-        behind.values().removeIf(n -> n == 0);
-        lostButHeld.values().removeIf(n -> n == 0);
+        behind.values().removeIf(count -> count == 0);
+        lostButHeld.values().removeIf(count -> count == 0);
         return new StreamAudit(
                 stream,
                 leader == null ? null : leader.server(),
                 classifier.counts(),
-                classifier.lost,
+                classifier.lost(),
                 lostButHeld,
                 classifier.rpoNanos(),
-                ledger.longestAckGap(index),
-                classifier.duplicated,
-                storedMessages.unexpected(),
+                ledger.longestAckGap(streamIndex),
+                classifier.duplicated(),
+                stored.unexpected(),
                 divergences,
                 behind,
-                findAckFloorRegressions(ledger, stream, replicas.floors()),
-                messageCounts,
+                findAckFloorRegressions(ledger, stream.name(), replicas.floors()),
+                messagesByServer,
                 replicas.unread());
     }
 
+    /** Returns the regressions during the load, and the ack floors that are now below their highest recorded value. */
     private static List<FloorBack> findAckFloorRegressions(
-            LedgerIndex ledger, Header.Stream stream, SortedMap<String, Long> currentFloors) {
-        var regressions = new ArrayList<>(ledger.ackFloorRegressions.stream()
-                .filter(d -> d.stream().equals(stream.name()))
-                .toList());
+            LedgerIndex ledger, String stream, SortedMap<String, Long> currentFloors) {
+        var regressions = new ArrayList<>(ledger.ackFloorRegressionsOf(stream));
         currentFloors.forEach((consumer, floor) -> {
-            long highest = ledger.highestAckFloor(stream.name(), consumer);
+            long highest = ledger.highestAckFloor(stream, consumer);
             if (floor < highest) {
-                regressions.add(new FloorBack(stream.name(), consumer, highest, floor, -1));
+                regressions.add(new FloorBack(stream, consumer, highest, floor, FloorBack.AT_AUDIT));
             }
         });
         return regressions;

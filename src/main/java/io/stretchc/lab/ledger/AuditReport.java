@@ -6,9 +6,9 @@ import java.util.List;
 /**
  * The findings of an audit.
  *
- * @param ledgerComplete whether the ledger covers the whole run
- * @param ledgerTorn whether its last line was cut off
- * @param connections where the writers of each site were connected
+ * @param ledgerComplete whether the ledger covers the entire run
+ * @param ledgerTorn whether the ledger ends in the middle of a line
+ * @param connections the servers to which the writers of each site connected
  */
 public record AuditReport(
         Header header,
@@ -16,32 +16,32 @@ public record AuditReport(
         boolean ledgerTorn,
         List<StreamAudit> streams,
         List<LedgerEntry.Moved> connections) {
-    /** The verdict. */
+    /** The overall result of an audit. */
     public enum Verdict {
-        /** Every stream was read, and no broken promise was found. */
+        /** Every stream was read, and no violation was found. */
         @JsonProperty("kept")
         KEPT,
-        /** A promise is broken. */
+        /** A guarantee is violated; see {@link StreamAudit#hasViolation}. */
         @JsonProperty("broken")
         BROKEN,
-        /** No broken promise was found, but a stream could not be read. */
+        /** No violation was found, but a stream could not be read. */
         @JsonProperty("open")
         OPEN
     }
 
-    /** The verdict. */
     public Verdict verdict() {
-        return streams.stream().anyMatch(StreamAudit::hasViolation)
-                ? Verdict.BROKEN
-                : streams.stream().anyMatch(s -> s.leader() == null) ? Verdict.OPEN : Verdict.KEPT;
+        if (streams.stream().anyMatch(StreamAudit::hasViolation)) {
+            return Verdict.BROKEN;
+        }
+        return streams.stream().anyMatch(stream -> stream.leader() == null) ? Verdict.OPEN : Verdict.KEPT;
     }
 
-    /** The number of acknowledged messages, over all streams, that may or may not be lost. */
+    /** Counts the acknowledged messages of all streams that may or may not be lost. */
     public long undeterminedMessages() {
         return streams.stream().mapToLong(s -> s.counts().undetermined()).sum();
     }
 
-    /** Returns whether messages are lost and no copy of any stream has a single message of this run. */
+    /** Returns whether messages are lost and no replica of any stream has a single message of this run. */
     public boolean isLoadAbsent() {
         return lostMessages() > 0
                 && streams.stream().noneMatch(s -> s.leader() == null)
@@ -49,11 +49,11 @@ public record AuditReport(
     }
 
     /**
-     * Returns whether this is not the cluster that the load was sent to: its name differs, and no message of the run is
-     * here. The name alone proves nothing, since the same streams can be reached through a leaf node or another cluster
-     * of a super-cluster.
+     * Returns whether the audit read another cluster than the load wrote to: the name differs, and no message of the
+     * run is there. The name alone proves nothing, because the same streams can be reached through a leaf node or
+     * through another cluster of a super-cluster.
      *
-     * @param cluster name of the cluster that was read; empty if it is unknown
+     * @param cluster the name of the cluster that was read; empty if it is unknown
      */
     public boolean elsewhere(String cluster) {
         return !cluster.isEmpty()
@@ -62,7 +62,7 @@ public record AuditReport(
                 && streams.stream().noneMatch(StreamAudit::hasMessagesOfRun);
     }
 
-    /** The number of lost acknowledged messages, over all streams. */
+    /** Counts the lost acknowledged messages of all streams. */
     public long lostMessages() {
         return streams.stream().mapToLong(StreamAudit::lostMessages).sum();
     }

@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The counts of a stream in a ledger.
+ * The numbers of ledger entries of one or more streams.
  *
- * @param taken number of messages that consumers took
- * @param reasons reasons of refusals with their numbers; only some if there are very many
+ * @param taken the number of deliveries to consumers
+ * @param reasons the number of refusals for each reason; if there are very many reasons, only the first ones
  */
 public record Counted(
         long attempts, long acks, long timeouts, long refusals, long taken, SortedMap<String, Long> reasons) {
@@ -18,12 +18,14 @@ public record Counted(
         reasons = Collections.unmodifiableSortedMap(new TreeMap<>(reasons));
     }
 
-    /** Nothing yet. */
+    /** Creates counts of zero. */
     public Counted() {
         this(0, 0, 0, 0, 0, new TreeMap<>());
     }
 
-    /** The most frequent reason, the first by name if there are several; empty if nothing was refused. */
+    /**
+     * Returns the most frequent reason for refusals, or the alphabetically first among equals; empty if there was none.
+     */
     public Optional<String> commonest() {
         return reasons.entrySet().stream()
                 .max(Map.Entry.<String, Long>comparingByValue()
@@ -31,7 +33,6 @@ public record Counted(
                 .map(Map.Entry::getKey);
     }
 
-    /** Both together. */
     public Counted plus(Counted other) {
         var all = new TreeMap<>(reasons);
         other.reasons.forEach((reason, n) -> all.merge(reason, n, Long::sum));

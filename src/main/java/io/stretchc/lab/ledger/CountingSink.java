@@ -1,45 +1,69 @@
 package io.stretchc.lab.ledger;
 
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the events of each stream. */
+/** Counts the entries of a ledger by stream, and optionally passes them on. Thread-safe. */
 public final class CountingSink implements LedgerSink {
-    private static final int MOST_REASONS = 20;
-
-    /** What becomes of a message, in the order of the counts. */
-    private static final List<Class<?>> KINDS = List.of(
-            LedgerEntry.Attempt.class, LedgerEntry.Ack.class, LedgerEntry.Timeout.class, LedgerEntry.Refused.class);
+    private static final int MAX_REASONS = 20;
 
     private final @Nullable LedgerSink next;
-    private final SortedMap<String, long[]> counts = new TreeMap<>();
-    private final SortedMap<String, String> streams = new TreeMap<>();
-    private final SortedMap<String, SortedMap<String, Long>> reasons = new TreeMap<>();
+    private final SortedMap<String, Counters> countersByStream = new TreeMap<>();
+    private final Map<String, Counters> countersByWriter = new HashMap<>();
     private boolean ended;
 
-    /**
-     * Counts nothing yet.
-     *
-     * @param next gets the events too
-     */
     public CountingSink(@Nullable LedgerSink next) {
         this.next = next;
+    }
+
+    private static final class Counters {
+        private final SortedMap<String, Long> refusalReasons = new TreeMap<>();
+        private long attempts;
+        private long acks;
+        private long timeouts;
+        private long refusals;
+        private long consumed;
+
+        void count(LedgerEntry entry) {
+            if (entry instanceof LedgerEntry.Attempt) {
+                attempts++;
+            } else if (entry instanceof LedgerEntry.Ack) {
+                acks++;
+            } else if (entry instanceof LedgerEntry.Timeout) {
+                timeouts++;
+            } else if (entry instanceof LedgerEntry.Taken) {
+                consumed++;
+            } else if (entry instanceof LedgerEntry.Refused refused) {
+                refusals++;
+                if (refusalReasons.size() < MAX_REASONS || refusalReasons.containsKey(refused.reason())) {
+                    refusalReasons.merge(refused.reason(), 1L, Long::sum);
+                }
+            }
+        }
+
+        Counted snapshot() {
+            return new Counted(attempts, acks, timeouts, refusals, consumed, refusalReasons);
+        }
     }
 
     @Override
     public void begin(Header header) {
         synchronized (this) {
-            header.streams().forEach(s -> counts.put(s.name(), new long[KINDS.size() + 1]));
-            header.writers().forEach(w -> streams.put(w.id(), w.stream()));
+            header.streams().forEach(stream -> countersByStream.put(stream.name(), new Counters()));
+            for (Header.Writer writer : header.writers()) {
+                countersByWriter.put(writer.id(), Objects.requireNonNull(countersByStream.get(writer.stream())));
+            }
         }
         if (next != null) {
             next.begin(header);
         }
     }
 
-    /** Adds an entry. Nothing is added after the end, so a later answer counts as none. */
+    /** Counts an entry and passes it on. Entries after the end, such as late acks, are dropped. */
     @Override
     public synchronized void add(LedgerEntry entry) {
         if (ended) {
@@ -49,31 +73,23 @@ public final class CountingSink implements LedgerSink {
             next.add(entry);
         }
         ended = entry instanceof LedgerEntry.End;
+        Counters counters = countersFor(entry);
+        if (counters != null) {
+            counters.count(entry);
+        }
+    }
+
+    private @Nullable Counters countersFor(LedgerEntry entry) {
         if (entry instanceof LedgerEntry.Sent sent) {
-            count(streams.get(sent.writer()), KINDS.indexOf(sent.getClass()));
-        } else if (entry instanceof LedgerEntry.Taken ack) {
-            count(ack.stream(), KINDS.size());
+            return countersByWriter.get(sent.writer());
         }
-        if (entry instanceof LedgerEntry.Refused refused && streams.containsKey(refused.writer())) {
-            SortedMap<String, Long> all = reasons.computeIfAbsent(streams.get(refused.writer()), s -> new TreeMap<>());
-            if (all.size() < MOST_REASONS || all.containsKey(refused.reason())) {
-                all.merge(refused.reason(), 1L, Long::sum);
-            }
-        }
+        return entry instanceof LedgerEntry.Taken delivery ? countersByStream.get(delivery.stream()) : null;
     }
 
-    private void count(@Nullable String stream, int what) {
-        long[] n = stream == null ? null : counts.get(stream);
-        if (n != null) {
-            n[what]++;
-        }
-    }
-
-    /** The counts so far. */
+    /** Returns the counts so far, by stream name. */
     public synchronized SortedMap<String, Counted> counts() {
-        var all = new TreeMap<String, Counted>();
-        counts.forEach((stream, n) -> all.put(
-                stream, new Counted(n[0], n[1], n[2], n[3], n[4], reasons.getOrDefault(stream, new TreeMap<>()))));
-        return all;
+        var counts = new TreeMap<String, Counted>();
+        countersByStream.forEach((stream, counters) -> counts.put(stream, counters.snapshot()));
+        return counts;
     }
 }

@@ -3,13 +3,12 @@ package io.stretchc.lab.ledger;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A copy that differs from the leader's: at some sequence it has another message, or only one of the two has a message.
+ * A replica that contradicts the leader's: at some sequence they have different messages, or only one has a message.
  *
- * @param server the server that has the copy
  * @param firstSequence the first sequence that differs
- * @param atLeader the message of the leader there, or {@code nothing}
- * @param atServer the message of the server there, or {@code nothing}
- * @param sequences number of sequences that differ
+ * @param atLeader the leader's message at that sequence, or {@code nothing}
+ * @param atServer the server's message at that sequence, or {@code nothing}
+ * @param sequences the number of sequences that differ
  */
 public record Divergence(
         @JsonProperty("server") String server,

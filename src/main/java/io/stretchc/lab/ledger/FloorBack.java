@@ -1,13 +1,14 @@
 package io.stretchc.lab.ledger;
 
 /**
- * An ack floor that went back, so that the consumer delivers messages again that were acknowledged.
+ * An ack floor that went back, so that the consumer redelivers acknowledged messages.
  *
- * @param highest the highest ack floor seen before
+ * @param highest the highest ack floor that was recorded before
  * @param found the lower ack floor
- * @param at when it was seen, in nanoseconds since the run began; -1 if the audit itself saw it
+ * @param at when it was found, in nanoseconds since the load began, or {@link #AT_AUDIT}
  */
 public record FloorBack(String stream, String consumer, long highest, long found, long at) {
+    static final long AT_AUDIT = -1;
     /** Returns whether the ack floor was still too low at the time of the audit. */
     public boolean lasting() {
         return at < 0;

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The first line of a ledger.
  *
- * @param run id of the run, which is part of every payload and {@code Nats-Msg-Id}
- * @param started wall-clock time at which the clock of all entries was zero
- * @param account account of the streams; empty if its name is unknown
- * @param cluster cluster of the server that the load was connected to; empty if its name is unknown
+ * @param run the id of the run, which is part of every payload and {@code Nats-Msg-Id}
+ * @param started the wall-clock time to which the times of all entries are relative
+ * @param account the account of the streams; empty if it is unknown
+ * @param cluster the cluster of the server that the load connected to; empty if it is unknown
  */
 public record Header(
         @JsonProperty("run") String run,
@@ -21,17 +21,16 @@ public record Header(
         @JsonProperty("cluster") @Key(optional = true) String cluster,
         @JsonProperty("streams") List<Stream> streams,
         @JsonProperty("writers") List<Writer> writers) {
-    /** More subjects than any load has; a ledger that was edited must not take all memory. */
+    /** Far more than a load uses. It keeps a corrupt ledger from exhausting the memory. */
     private static final int MAX_KEYS = 1 << 16;
 
     /**
-     * A stream under load.
+     * A stream that the load publishes to.
      *
-     * @param keys number of subjects of each writer in a {@link StreamKind#LATEST} stream; a message with counter n
-     *     goes to key n mod keys
-     * @param consumer the durable consumer that takes part, if any
-     * @param hasLimits whether limits of the stream may drop messages, so that missing messages at its beginning prove
-     *     nothing
+     * @param keys the number of keys of each writer in a {@link StreamKind#LATEST} stream; see {@link Payload#key}
+     * @param consumer the durable consumer of the load; null for none
+     * @param hasLimits whether the stream's limits may drop messages, so that a missing prefix is not necessarily a
+     *     loss
      */
     public record Stream(
             @JsonProperty("name") String name,
@@ -45,7 +44,7 @@ public record Header(
         }
     }
 
-    /** A writer: it sends to one stream, from one site. */
+    /** A publisher that sends to one stream from one site. */
     public record Writer(
             @JsonProperty("id") String id,
             @JsonProperty("site") String site,

@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Messages as intervals, in the order of writers and counters. The number of intervals is limited, but all messages are
- * counted.
+ * A set of messages, compressed into intervals. All messages are counted, but only the first 1,000 intervals are kept.
  */
 public final class Intervals {
     private static final int MAX_INTERVALS = 1000;
@@ -14,7 +13,7 @@ public final class Intervals {
     private long messages;
     private long omitted;
 
-    /** Adds the next message. */
+    /** Adds a message. Messages must be added in the order of their writers and counters. */
     void add(String writer, long counter) {
         messages++;
         Interval last = list.isEmpty() ? null : list.get(list.size() - 1);
@@ -27,17 +26,16 @@ public final class Intervals {
         }
     }
 
-    /** The intervals, at most a thousand. */
     public List<Interval> list() {
         return List.copyOf(list);
     }
 
-    /** The number of messages. */
+    /** Returns the number of messages, including the omitted ones. */
     public long messages() {
         return messages;
     }
 
-    /** The number of messages that are in none of the intervals. */
+    /** Returns the number of messages that are in none of the listed intervals. */
     public long omitted() {
         return omitted;
     }

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.platform.json.Key;
 
-/** An event of a run. Its time {@code at} is in nanoseconds on the run's own steady clock. */
+/** One line of a ledger after its header. */
 public sealed interface LedgerEntry {
-    /** The time of the event. */
+    /** Returns the time of the event, in nanoseconds since the load began, by a monotonic clock. */
     long at();
 
-    /** What became of a message that a writer sends. */
+    /** An attempt to publish a message, or the outcome of one. */
     sealed interface Sent extends LedgerEntry {
         String writer();
 
@@ -26,7 +26,7 @@ public sealed interface LedgerEntry {
     /**
      * The stream has acknowledged a message.
      *
-     * @param duplicate whether the stream says that it had it already
+     * @param duplicate whether the stream had stored the message already
      */
     @JsonTypeName("ack")
     record Ack(
@@ -38,14 +38,17 @@ public sealed interface LedgerEntry {
             @JsonProperty("duplicate") @Key(optional = true) boolean duplicate)
             implements Sent {}
 
-    /** No answer came in time; the message may be stored now or later. */
+    /** No response came in time. The message may be stored, now or later. */
     @JsonTypeName("timeout")
     record Timeout(
             @JsonProperty("at") long at,
             @JsonProperty("writer") String writer,
             @JsonProperty("n") long counter) implements Sent {}
 
-    /** The message was refused: no server listens (503), the stream reports an error, or there is no connection. */
+    /**
+     * The attempt failed without storing the message: there were no responders (503), the stream reported an error, or
+     * there was no connection.
+     */
     @JsonTypeName("refused")
     record Refused(
             @JsonProperty("at") long at,
@@ -54,7 +57,7 @@ public sealed interface LedgerEntry {
             @JsonProperty("reason") String reason)
             implements Sent {}
 
-    /** A consumer received a message and acknowledges it. */
+    /** A message was delivered to the load's consumer, which acknowledges it next. */
     @JsonTypeName("taken")
     record Taken(
             @JsonProperty("at") long at,
@@ -65,7 +68,7 @@ public sealed interface LedgerEntry {
             @JsonProperty("seq") long sequence)
             implements LedgerEntry {}
 
-    /** The server reports that a consumer has acknowledged everything up to this sequence of the stream. */
+    /** The ack floor of a consumer as the server reported it, as a stream sequence. */
     @JsonTypeName("floor")
     record Floor(
             @JsonProperty("at") long at,
@@ -74,11 +77,7 @@ public sealed interface LedgerEntry {
             @JsonProperty("seq") long sequence)
             implements LedgerEntry {}
 
-    /**
-     * The writers of a site connected to a server.
-     *
-     * @param inOwnSite whether the server is in their own site
-     */
+    /** The writers of a site connected to a server. */
     @JsonTypeName("moved")
     record Moved(
             @JsonProperty("at") long at,
@@ -87,7 +86,7 @@ public sealed interface LedgerEntry {
             @JsonProperty("home") boolean inOwnSite)
             implements LedgerEntry {}
 
-    /** The run ended normally. Without this entry, the ledger was cut off. */
+    /** The run ended normally. A ledger without this entry is truncated. */
     @JsonTypeName("end")
     record End(@JsonProperty("at") long at) implements LedgerEntry {}
 }

@@ -1,11 +1,7 @@
 package io.stretchc.lab.ledger;
 
-/**
- * A ledger cannot be audited: it has lines of another format, or lines that contradict each other. The message is a
- * sentence.
- */
+/** A ledger cannot be audited, because its lines are malformed or contradict each other. */
 public final class LedgerException extends Exception {
-    /** A fault. */
     public LedgerException(String message) {
         super(message);
     }

@@ -2,29 +2,32 @@ package io.stretchc.lab.ledger;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * What a ledger says, added up entry by entry. The entries themselves are not kept, so that a ledger of millions of lines
- * can be read. One that contradicts itself is a fault.
+ * The content of a ledger, accumulated entry by entry. The entries themselves are not kept, so that a ledger with millions
+ * of lines fits into memory. An entry that contradicts the earlier ones is rejected.
  */
 public final class LedgerIndex {
     private final Header header;
-    private final CountingSink tally = new CountingSink(null);
+    private final CountingSink counter = new CountingSink(null);
     private final SortedMap<String, Integer> writerIndexes = new TreeMap<>();
-    final List<WriterHistory> histories = new ArrayList<>();
-    private final SortedMap<String, Long> highestAckFloors = new TreeMap<>();
-    /** Ack floors that went back while the load ran, including those that recovered later. */
-    final List<FloorBack> ackFloorRegressions = new ArrayList<>();
-
+    private final List<WriterHistory> histories = new ArrayList<>();
+    private final Map<ConsumerId, Long> highestAckFloors = new HashMap<>();
+    private final List<FloorBack> ackFloorRegressions = new ArrayList<>();
     private final List<LedgerEntry.Moved> moves = new ArrayList<>();
     private long lastEntryAt;
     private boolean ended;
     private boolean torn;
 
-    /** Creates an empty index. */
+    private record ConsumerId(String stream, String consumer) {}
+
+    /** Creates an index without entries. */
     public LedgerIndex(Header header) throws LedgerException {
         this.header = header;
         List<String> streams =
@@ -41,54 +44,61 @@ public final class LedgerIndex {
             }
             histories.add(new WriterHistory(writer.id(), streams.indexOf(writer.stream())));
         }
-        tally.begin(header);
+        counter.begin(header);
     }
 
-    /** Adds an entry. */
     public void add(LedgerEntry entry) throws LedgerException {
         lastEntryAt = Math.max(lastEntryAt, entry.at());
         if (entry instanceof LedgerEntry.Sent sent) {
-            int writer = writerIndex(sent.writer());
-            if (writer < 0) {
-                throw new LedgerException("there is no writer " + sent.writer() + " in the header");
-            }
-            WriterHistory history = histories.get(writer);
-            if (sent instanceof LedgerEntry.Ack ack && !streamOf(history).equals(ack.stream())) {
-                throw new LedgerException("writer " + ack.writer() + " does not send to the stream " + ack.stream());
-            }
-            history.add(sent);
-        } else if (entry instanceof LedgerEntry.Taken consumed) {
-            if (header.streams().stream().noneMatch(s -> s.name().equals(consumed.stream()))) {
-                throw new LedgerException("there is no stream " + consumed.stream() + " in the header");
-            }
-            int writer = writerIndex(consumed.writer());
-            if (writer >= 0 && streamOf(histories.get(writer)).equals(consumed.stream())) {
-                histories.get(writer).recordDelivery(consumed);
-            }
+            addSent(sent);
+        } else if (entry instanceof LedgerEntry.Taken delivery) {
+            addDelivery(delivery);
         } else if (entry instanceof LedgerEntry.Floor floor) {
-            add(floor);
-        } else if (entry instanceof LedgerEntry.Moved connected) {
-            moves.add(connected);
-        } else {
+            addAckFloor(floor);
+        } else if (entry instanceof LedgerEntry.Moved connection) {
+            moves.add(connection);
+        } else if (entry instanceof LedgerEntry.End) {
             ended = true;
         }
-        tally.add(entry);
+        counter.add(entry);
     }
 
-    private String streamOf(WriterHistory history) {
-        return header.streams().get(history.stream).name();
+    private void addSent(LedgerEntry.Sent sent) throws LedgerException {
+        int writer = writerIndex(sent.writer());
+        if (writer < 0) {
+            throw new LedgerException("there is no writer " + sent.writer() + " in the header");
+        }
+        WriterHistory history = histories.get(writer);
+        if (sent instanceof LedgerEntry.Ack ack && !streamOf(history).equals(ack.stream())) {
+            throw new LedgerException("writer " + ack.writer() + " does not send to the stream " + ack.stream());
+        }
+        history.add(sent);
     }
 
-    private void add(LedgerEntry.Floor floor) {
+    private void addDelivery(LedgerEntry.Taken delivery) throws LedgerException {
+        if (header.streams().stream().noneMatch(stream -> stream.name().equals(delivery.stream()))) {
+            throw new LedgerException("there is no stream " + delivery.stream() + " in the header");
+        }
+        int writer = writerIndex(delivery.writer());
+        if (writer >= 0 && streamOf(histories.get(writer)).equals(delivery.stream())) {
+            histories.get(writer).recordDelivery(delivery);
+        }
+    }
+
+    private void addAckFloor(LedgerEntry.Floor floor) {
         long highest = highestAckFloor(floor.stream(), floor.consumer());
         if (floor.sequence() < highest) {
             ackFloorRegressions.add(
                     new FloorBack(floor.stream(), floor.consumer(), highest, floor.sequence(), floor.at()));
         }
-        highestAckFloors.merge(floor.stream() + " " + floor.consumer(), floor.sequence(), Math::max);
+        highestAckFloors.merge(new ConsumerId(floor.stream(), floor.consumer()), floor.sequence(), Math::max);
     }
 
-    /** Records that the last line was cut off. */
+    private String streamOf(WriterHistory history) {
+        return header.streams().get(history.streamIndex()).name();
+    }
+
+    /** Records that the file ends in the middle of a line. */
     public void tear() {
         torn = true;
     }
@@ -97,61 +107,73 @@ public final class LedgerIndex {
         return header;
     }
 
-    /** The time of the last entry. */
     long lastEntryAt() {
         return lastEntryAt;
     }
 
-    /** Returns whether the run ended normally. */
+    /** Returns whether the ledger has its {@link LedgerEntry.End}, and so covers the entire run. */
     public boolean ended() {
         return ended;
     }
 
-    /** Returns whether the last line was cut off. */
+    /** Returns whether the file ends in the middle of a line. */
     public boolean torn() {
         return torn;
     }
 
-    /** Where the writers of each site were connected, in order. */
+    /** Returns the servers to which the writers of each site connected, in chronological order. */
     public List<LedgerEntry.Moved> moves() {
         return Collections.unmodifiableList(moves);
     }
 
-    /** The counts, by stream. */
+    /** Returns the counts by stream name. */
     public SortedMap<String, Counted> counted() {
-        return tally.counts();
+        return counter.counts();
     }
 
-    /** The highest ack floor seen of a consumer; -1 if none was seen. */
+    /** Returns the history of each writer, in the order of the header. */
+    List<WriterHistory> histories() {
+        return Collections.unmodifiableList(histories);
+    }
+
+    Stream<WriterHistory> historiesOf(String stream) {
+        return histories.stream().filter(history -> streamOf(history).equals(stream));
+    }
+
+    /** Returns the ack floors that went back while the load ran, including those that recovered later. */
+    List<FloorBack> ackFloorRegressionsOf(String stream) {
+        return ackFloorRegressions.stream()
+                .filter(regression -> regression.stream().equals(stream))
+                .toList();
+    }
+
+    /** Returns the highest recorded ack floor of a consumer; -1 if none is recorded. */
     long highestAckFloor(String stream, String consumer) {
-        return highestAckFloors.getOrDefault(stream + " " + consumer, -1L);
+        return highestAckFloors.getOrDefault(new ConsumerId(stream, consumer), -1L);
     }
 
-    /** The index of a writer; -1 if it is unknown. */
+    /** Returns the index of a writer in the header; -1 if it is not there. */
     int writerIndex(String id) {
         return writerIndexes.getOrDefault(id, -1);
     }
 
-    /** The longest time without an ack of a stream between the first attempt and the last. */
-    AckGap longestAckGap(int stream) {
-        List<WriterHistory> streamWriters = histories.stream()
-                .filter(t -> t.stream == stream && t.size() > 0)
+    /** Returns the longest time without an ack between the first and the last attempt to publish to a stream. */
+    AckGap longestAckGap(int streamIndex) {
+        List<WriterHistory> writers = histories.stream()
+                .filter(history -> history.streamIndex() == streamIndex && history.size() > 0)
                 .toList();
-        long from =
-                streamWriters.stream().mapToLong(t -> t.message(1).sentAt).min().orElse(0);
-        long[] acks = streamWriters.stream()
-                .flatMap(WriterHistory::messages)
-                .filter(WriterHistory.Message::isAcked)
-                .mapToLong(m -> m.ackedAt)
-                .sorted()
-                .toArray();
-        var longest = new AckGap(from, 0);
-        for (long ack : acks) {
-            longest = longest.orLonger(from, ack);
-            from = Math.max(from, ack);
+        long gapStart = writers.stream()
+                .mapToLong(history -> history.message(1).sentAt())
+                .min()
+                .orElse(0);
+        var longest = new AckGap(gapStart, 0);
+        for (long ackedAt :
+                writers.stream().flatMap(WriterHistory::ackTimes).sorted().toList()) {
+            longest = longest.orLonger(gapStart, ackedAt);
+            gapStart = Math.max(gapStart, ackedAt);
         }
-        return longest.orLonger(
-                from,
-                streamWriters.stream().mapToLong(t -> t.lastAttemptAt).max().orElse(0));
+        long lastAttemptAt =
+                writers.stream().mapToLong(WriterHistory::lastAttemptAt).max().orElse(0);
+        return longest.orLonger(gapStart, lastAttemptAt);
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.lab.ledger;
 
-/** Receives the events of a load in the order in which they happen. Several threads call it. */
+/** Receives the entries of a ledger in chronological order. Implementations must be thread-safe. */
 public interface LedgerSink {
     void begin(Header header);
 

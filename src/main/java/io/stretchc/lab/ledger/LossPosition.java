@@ -1,16 +1,21 @@
 package io.stretchc.lab.ledger;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Locale;
 
-/** The place in a stream where an acknowledged message is missing, in the order of the acks. */
+/** Where a lost message is missing from its stream, in the order of the acks. */
 public enum LossPosition {
-    /** Before the first message that is left: the log was started anew. All messages if none is left. */
+    /** Before the first remaining message, as when the stream was reset. This includes the case that none remains. */
     @JsonProperty("prefix")
     PREFIX,
-    /** Between two messages that are left; the crash of a server does not explain it. */
+    /** Between two remaining messages. The crash of a server does not explain this. */
     @JsonProperty("middle")
     MIDDLE,
-    /** After the last message that is left: the end was cut off. */
+    /** After the last remaining message, as when the stream was truncated. */
     @JsonProperty("postfix")
-    POSTFIX
+    POSTFIX;
+
+    public String title() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

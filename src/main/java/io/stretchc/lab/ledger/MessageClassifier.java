@@ -5,21 +5,24 @@ import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongPredicate;
-import java.util.stream.Stream;
 
-/** Assigns each message of a stream to exactly one class. */
+/**
+ * Assigns each message that the ledger records for one stream to one of the classes of {@link StreamAudit.Counts}, or
+ * finds it lost. If the leader's replica could not be read, acknowledged messages remain unclassified.
+ */
 final class MessageClassifier {
-    /** The acknowledged messages that are lost. */
-    final Map<LossPosition, Intervals> lost = new EnumMap<>(LossPosition.class);
-
-    final Intervals duplicated = new Intervals();
-
     private final LedgerIndex ledger;
     private final Header.Stream stream;
     private final StoredMessages stored;
     private final LongPredicate mayBeRemoved;
+    private final Map<LossPosition, Intervals> lost = new EnumMap<>(LossPosition.class);
+    private final Intervals duplicated = new Intervals();
+
+    /** For each writer, the counters of its lost messages. */
     private final List<BitSet> lostByWriter = new ArrayList<>();
+
     private long messages;
     private long acked;
     private long ok;
@@ -29,121 +32,150 @@ final class MessageClassifier {
     private long overwritten;
     private long consumed;
     private long undetermined;
+
     private long firstKeptAckedAt = Long.MAX_VALUE;
     private long lastKeptAckedAt = Long.MIN_VALUE;
     private long firstLostSentAt = Long.MAX_VALUE;
     private long lastLostAckedAt = Long.MIN_VALUE;
 
-    /** Sorts the messages. Without the copy of a leader, no message counts as lost and none as known. */
     MessageClassifier(LedgerIndex ledger, int streamIndex, StoredMessages stored, StreamCopies replicas) {
         this.ledger = ledger;
         this.stream = ledger.header().streams().get(streamIndex);
         this.stored = stored;
-        this.mayBeRemoved = mayBeRemoved(ledger, stream, replicas);
-        Stream.of(LossPosition.values()).forEach(position -> lost.put(position, new Intervals()));
-        for (int writer = 0; writer < ledger.histories.size(); writer++) {
-            WriterHistory history = ledger.histories.get(writer);
+        this.mayBeRemoved = removableSequences(ledger, stream, replicas);
+        for (LossPosition position : LossPosition.values()) {
+            lost.put(position, new Intervals());
+        }
+        List<WriterHistory> histories = ledger.histories();
+        for (int writer = 0; writer < histories.size(); writer++) {
             lostByWriter.add(new BitSet());
-            for (int counter = 1; history.stream == streamIndex && counter <= history.size(); counter++) {
-                WriterHistory.Message message = history.message(counter);
-                messages++;
-                acked += message.isAcked() ? 1 : 0;
-                if (replicas.leader() != null) {
-                    classify(writer, counter, message);
-                } else if (!message.isAcked()) {
-                    countNotStored(message);
-                }
+            if (histories.get(writer).streamIndex() == streamIndex) {
+                classifyMessagesOf(writer, replicas);
             }
         }
-        for (int writer = 0; writer < lostByWriter.size(); writer++) {
-            locateLosses(ledger.histories.get(writer), lostByWriter.get(writer));
+        // The position of a loss depends on the messages that all writers have left.
+        for (int writer = 0; writer < histories.size(); writer++) {
+            locateLosses(histories.get(writer), lostByWriter.get(writer));
         }
     }
 
-    /**
-     * Tells for which sequences the absence of a message proves nothing, since it may have been removed without an entry in
-     * the ledger. A consumer may have taken it from a work queue after the ledger ended: after the last line of a ledger
-     * that was cut off, or up to the present ack floor. Limits of a stream (age, count, bytes) drop its oldest messages, so
-     * nothing is proven for messages before the first one that is left. A log that was started anew begins at sequence 1.
-     */
-    private static LongPredicate mayBeRemoved(LedgerIndex ledger, Header.Stream stream, StreamCopies replicas) {
+    /** Returns the sequences at which a message may have been removed legitimately, without an entry in the ledger. */
+    private static LongPredicate removableSequences(LedgerIndex ledger, Header.Stream stream, StreamCopies replicas) {
         Readback leader = replicas.leader();
-        String consumer = stream.consumer();
         if (leader == null || leader.isStreamDeleted()) {
             return sequence -> false;
         }
-        boolean queue = stream.kind() == StreamKind.QUEUE;
+        boolean isQueue = stream.kind() == StreamKind.QUEUE;
+        if (isQueue && !ledger.ended()) {
+            return sequence ->
+                    true; // The consumer may have acknowledged any message after the last line of the ledger.
+        }
+        String consumer = stream.consumer();
         long recordedFloor = consumer == null ? 0 : ledger.highestAckFloor(stream.name(), consumer);
-        long currentFloor = queue && consumer != null ? replicas.floors().getOrDefault(consumer, 0L) : 0;
+        long currentFloor = isQueue && consumer != null ? replicas.floors().getOrDefault(consumer, 0L) : 0;
+        LongPredicate consumedAfterLoad = sequence -> sequence > recordedFloor && sequence <= currentFloor;
+        // Limits on age, count or bytes drop the oldest messages. A stream that was reset begins at sequence 1 instead.
         long firstSequence = stream.hasLimits() ? leader.sequenceAt(0) : 0;
-        return sequence -> (queue && !ledger.ended())
-                || (sequence > recordedFloor && sequence <= currentFloor)
-                || sequence < firstSequence;
+        return consumedAfterLoad.or(sequence -> sequence < firstSequence);
+    }
+
+    private void classifyMessagesOf(int writer, StreamCopies replicas) {
+        WriterHistory history = ledger.histories().get(writer);
+        for (int counter = 1; counter <= history.size(); counter++) {
+            WriterHistory.Message message = history.message(counter);
+            messages++;
+            if (message.isAcked()) {
+                acked++;
+            }
+            if (replicas.leader() != null) {
+                classify(writer, counter, message);
+            } else if (!message.isAcked()) {
+                countNotStored(message);
+            }
+        }
     }
 
     private void classify(int writer, int counter, WriterHistory.Message message) {
-        WriterHistory history = ledger.histories.get(writer);
-        boolean queue = stream.kind() == StreamKind.QUEUE;
+        boolean isQueue = stream.kind() == StreamKind.QUEUE;
         long storedSequence = stored.firstSequence(writer, counter);
-        long deliveredSequence = queue ? message.deliveredSequence : 0;
+        boolean isStored = storedSequence != 0;
+        boolean wasConsumed = isQueue && message.deliveredSequence() != 0;
         if (stored.isDuplicated(writer, counter)
-                || (queue && message.deliveredAtTwoSequences)
-                || (storedSequence != 0 && deliveredSequence != 0 && storedSequence != deliveredSequence)) {
-            duplicated.add(history.writer, counter);
+                || (isQueue && message.wasDeliveredAtTwoSequences())
+                || (isStored && wasConsumed && storedSequence != message.deliveredSequence())) {
+            duplicated.add(ledger.histories().get(writer).writer(), counter);
         }
-        if (storedSequence != 0 || deliveredSequence != 0) {
+        if (isStored || wasConsumed) {
             ok++;
-            consumed += storedSequence == 0 ? 1 : 0;
-            recovered += message.isAcked() ? 0 : 1;
-            recordKept(message);
+            if (!isStored) {
+                consumed++;
+            }
+            if (message.isAcked()) {
+                recordKept(message);
+            } else {
+                recovered++;
+            }
         } else if (!message.isAcked()) {
             countNotStored(message);
-        } else if (stream.kind() == StreamKind.LATEST && stored.isOverwritten(writer, counter, message.sequence)) {
+        } else if (stream.kind() == StreamKind.LATEST && stored.isOverwritten(writer, counter, message.sequence())) {
             overwritten++;
             recordKept(message);
-        } else if (mayBeRemoved.test(message.sequence)) {
+        } else if (mayBeRemoved.test(message.sequence())) {
             undetermined++;
         } else {
             lostByWriter.get(writer).set(counter);
-            firstLostSentAt = Math.min(firstLostSentAt, message.sentAt);
-            lastLostAckedAt = Math.max(lastLostAckedAt, message.ackedAt);
+            firstLostSentAt = Math.min(firstLostSentAt, message.sentAt());
+            lastLostAckedAt = Math.max(lastLostAckedAt, message.ackedAt());
         }
     }
 
     private void countNotStored(WriterHistory.Message message) {
-        refused += message.isRefused() ? 1 : 0;
-        unknown += message.isRefused() ? 0 : 1;
+        if (message.isRefused()) {
+            refused++;
+        } else {
+            unknown++;
+        }
     }
 
     private void recordKept(WriterHistory.Message message) {
-        if (message.isAcked()) {
-            firstKeptAckedAt = Math.min(firstKeptAckedAt, message.ackedAt);
-            lastKeptAckedAt = Math.max(lastKeptAckedAt, message.ackedAt);
-        }
+        firstKeptAckedAt = Math.min(firstKeptAckedAt, message.ackedAt());
+        lastKeptAckedAt = Math.max(lastKeptAckedAt, message.ackedAt());
     }
 
     private void locateLosses(WriterHistory history, BitSet lostCounters) {
         lostCounters.stream().forEach(counter -> {
-            long ackedAt = history.message(counter).ackedAt;
-            LossPosition position = firstKeptAckedAt == Long.MAX_VALUE || ackedAt < firstKeptAckedAt
-                    ? LossPosition.PREFIX
-                    : ackedAt > lastKeptAckedAt ? LossPosition.POSTFIX : LossPosition.MIDDLE;
-            lost.computeIfAbsent(position, l -> new Intervals()).add(history.writer, counter);
+            LossPosition position = positionOf(history.message(counter).ackedAt());
+            Objects.requireNonNull(lost.get(position)).add(history.writer(), counter);
         });
     }
 
-    /** The nanoseconds from sending the first lost message to the ack of the last one. */
+    private LossPosition positionOf(long ackedAt) {
+        if (firstKeptAckedAt == Long.MAX_VALUE || ackedAt < firstKeptAckedAt) {
+            return LossPosition.PREFIX;
+        }
+        return ackedAt > lastKeptAckedAt ? LossPosition.POSTFIX : LossPosition.MIDDLE;
+    }
+
+    /** Returns the acknowledged messages that are lost. Every position has an entry. */
+    Map<LossPosition, Intervals> lost() {
+        return lost;
+    }
+
+    Intervals duplicated() {
+        return duplicated;
+    }
+
+    /** Returns the time from sending the first lost message to the ack of the last one; 0 if none is lost. */
     long rpoNanos() {
         return lastLostAckedAt == Long.MIN_VALUE ? 0 : lastLostAckedAt - firstLostSentAt;
     }
 
-    /** The number of lost messages that a copy has. */
+    /** Counts the messages that the leader has lost and this replica still has. */
     long countLostMessagesOn(Readback replica) {
-        return replica.messages.stream()
-                .filter(m -> m.writer() >= 0
-                        && m.counter() <= Integer.MAX_VALUE
-                        && lostByWriter.get(m.writer()).get((int) m.counter()))
-                .map(m -> List.of(m.writer(), m.counter()))
+        return replica.messages().stream()
+                .filter(message -> message.hasKnownWriter() && message.counter() <= Integer.MAX_VALUE)
+                .filter(message -> lostByWriter.get(message.writer()).get((int) message.counter()))
+                .map(message -> List.of(message.writer(), message.counter()))
                 .distinct()
                 .count();
     }

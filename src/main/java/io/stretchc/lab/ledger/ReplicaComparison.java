@@ -3,44 +3,50 @@ package io.stretchc.lab.ledger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a copy of a stream differs from that of the leader, sequence by sequence. A copy that ends earlier is behind and may
- * catch up. A copy that has another message at a sequence, or one that the leader does not have, has diverged for good,
- * unless another sender wrote it: copies are read one after another, and that sender may go on.
+ * How a follower's replica differs from the leader's. A replica that ends earlier is behind, and may catch up. A replica
+ * that differs at a sequence has diverged permanently. A message of another publisher that only one replica has does not
+ * count, because the replicas are read one after another while that publisher may continue.
  *
- * @param behind the number of messages that the leader has after the last one of the copy
+ * @param behind the number of messages that the leader has after the follower's last one
+ * @param divergence null if the follower has not diverged
  */
 record ReplicaComparison(long behind, @Nullable Divergence divergence) {
-    static ReplicaComparison of(Readback leader, Readback other) {
+    /** Walks through both replicas in the order of their sequences, as a merge does. */
+    static ReplicaComparison of(Readback leader, Readback follower) {
         long behind = 0;
         long differences = 0;
-        Divergence firstDivergence = null;
+        Divergence first = null;
         int leaderIndex = 0;
-        int otherIndex = 0;
-        while (leaderIndex < leader.messages.size() || otherIndex < other.messages.size()) {
-            long leaderSequence = leader.sequenceAt(leaderIndex);
-            long otherSequence = other.sequenceAt(otherIndex);
-            long sequence = Math.min(leaderSequence, otherSequence);
-            boolean foreign = leaderSequence != otherSequence
-                    && (leaderSequence < otherSequence ? leader.isForeign(leaderIndex) : other.isForeign(otherIndex));
-            if (leaderSequence < otherSequence && leaderSequence > other.lastSequence()) {
+        int followerIndex = 0;
+        while (leaderIndex < leader.messages().size()
+                || followerIndex < follower.messages().size()) {
+            long sequence = Math.min(leader.sequenceAt(leaderIndex), follower.sequenceAt(followerIndex));
+            Readback.Message atLeader = leader.sequenceAt(leaderIndex) == sequence
+                    ? leader.messages().get(leaderIndex++)
+                    : null;
+            Readback.Message atFollower = follower.sequenceAt(followerIndex) == sequence
+                    ? follower.messages().get(followerIndex++)
+                    : null;
+            if (atFollower == null && sequence > follower.lastSequence()) {
                 behind++;
-            } else if (!foreign
-                    && (leaderSequence != otherSequence
-                            || !leader.messages.get(leaderIndex).equals(other.messages.get(otherIndex)))) {
+            } else if (isDifferent(atLeader, atFollower)) {
                 differences++;
-                firstDivergence = firstDivergence != null
-                        ? firstDivergence
-                        : new Divergence(
-                                other.server(),
-                                sequence,
-                                leader.describe(leaderIndex, sequence),
-                                other.describe(otherIndex, sequence),
-                                1);
+                if (first == null) {
+                    first = new Divergence(
+                            follower.server(), sequence, leader.describe(atLeader), follower.describe(atFollower), 1);
+                }
             }
-            leaderIndex += leaderSequence == sequence ? 1 : 0;
-            otherIndex += otherSequence == sequence ? 1 : 0;
         }
-        return new ReplicaComparison(
-                behind, firstDivergence == null ? null : firstDivergence.withSequences(differences));
+        return new ReplicaComparison(behind, first == null ? null : first.withSequences(differences));
+    }
+
+    private static boolean isDifferent(Readback.@Nullable Message atLeader, Readback.@Nullable Message atFollower) {
+        if (atLeader == null) {
+            return atFollower != null && !atFollower.isForeign();
+        }
+        if (atFollower == null) {
+            return !atLeader.isForeign();
+        }
+        return !atLeader.equals(atFollower);
     }
 }

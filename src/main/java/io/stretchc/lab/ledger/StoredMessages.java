@@ -9,111 +9,130 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The messages of a stream that were read from the copy of its leader, and their sequences. */
+/** Indexes the messages on the leader's replica of one stream by writer and counter. */
 final class StoredMessages {
     private static final int MAX_UNEXPECTED_PER_WRITER = 100_000;
 
     private final LedgerIndex ledger;
-    private final int stream;
-    private final int keys;
+    private final int streamIndex;
     private final Readback replica;
+
+    /** The number of keys of each writer; 0 unless the stream is of kind {@link StreamKind#LATEST}. */
+    private final int keysPerWriter;
+
+    /** For each writer, the sequence at which each counter was first stored; 0 where it was not. */
     private final List<long[]> firstSequences = new ArrayList<>();
-    private final List<BitSet> twice = new ArrayList<>();
 
-    /** The newest value of each key: its counter, and the highest sequence at which one was stored. */
-    private final Map<String, long[]> newestByKey = new HashMap<>();
+    /** For each writer, the counters that are stored at more than one sequence. */
+    private final List<BitSet> duplicates = new ArrayList<>();
 
+    private final Map<String, Newest> newestByKey = new HashMap<>();
     private final SortedMap<String, TreeSet<Long>> unexpectedByWriter = new TreeMap<>();
     private long foreign;
     private long beyondLedger;
 
-    StoredMessages(LedgerIndex ledger, int stream, Readback replica) {
-        this.ledger = ledger;
-        this.stream = stream;
-        Header.Stream header = ledger.header().streams().get(stream);
-        this.keys = header.kind() == StreamKind.LATEST ? Math.max(1, header.keys()) : 0;
-        this.replica = replica;
-        for (WriterHistory history : ledger.histories) {
-            firstSequences.add(new long[history.stream == stream ? history.size() + 1 : 0]);
-            twice.add(new BitSet());
+    /** The highest counter and the highest sequence among the values of a key. They may be of different messages. */
+    private record Newest(long counter, long sequence) {
+        static final Newest NONE = new Newest(0, 0);
+
+        Newest max(Newest other) {
+            return new Newest(Math.max(counter, other.counter), Math.max(sequence, other.sequence));
         }
-        replica.messages.forEach(this::add);
+    }
+
+    StoredMessages(LedgerIndex ledger, int streamIndex, Readback replica) {
+        this.ledger = ledger;
+        this.streamIndex = streamIndex;
+        this.replica = replica;
+        Header.Stream stream = ledger.header().streams().get(streamIndex);
+        this.keysPerWriter = stream.kind() == StreamKind.LATEST ? Math.max(1, stream.keys()) : 0;
+        for (WriterHistory history : ledger.histories()) {
+            firstSequences.add(new long[history.streamIndex() == streamIndex ? history.size() + 1 : 0]);
+            duplicates.add(new BitSet());
+        }
+        replica.messages().forEach(this::add);
     }
 
     private void add(Readback.Message message) {
-        int writer = message.writer();
-        boolean writesToStream = writer >= 0 && ledger.histories.get(writer).stream == stream;
-        boolean sent = writesToStream
-                && message.counter() <= ledger.histories.get(writer).size();
-        if (writer == Readback.FOREIGN) {
+        if (message.isForeign()) {
             foreign++;
-        } else if (!writesToStream || (!sent && ledger.ended())) {
-            TreeSet<Long> counters =
-                    unexpectedByWriter.computeIfAbsent(replica.writerName(message, "stranger"), w -> new TreeSet<>());
-            if (counters.size() < MAX_UNEXPECTED_PER_WRITER) {
-                counters.add(message.counter());
-            }
+            return;
+        }
+        int writer = message.writer();
+        if (!message.hasKnownWriter() || ledger.histories().get(writer).streamIndex() != streamIndex) {
+            addUnexpected(message);
+            return;
+        }
+        if (message.counter() <= ledger.histories().get(writer).size()) {
+            recordSequence(writer, (int) message.counter(), message.sequence());
+        } else if (ledger.ended()) {
+            addUnexpected(message);
+            return;
         } else {
-            if (sent) {
-                recordSequence(
-                        firstSequences.get(writer), twice.get(writer), (int) message.counter(), message.sequence());
-            } else {
-                beyondLedger++;
-            }
-            if (keys > 0) {
-                newestByKey.merge(
-                        key(writer, message.counter()), new long[] {message.counter(), message.sequence()}, (a, b) ->
-                                new long[] {Math.max(a[0], b[0]), Math.max(a[1], b[1])});
-            }
+            beyondLedger++;
+        }
+        if (keysPerWriter > 0) {
+            newestByKey.merge(
+                    key(writer, message.counter()), new Newest(message.counter(), message.sequence()), Newest::max);
         }
     }
 
-    private static void recordSequence(long[] firstSequences, BitSet duplicates, int counter, long sequence) {
-        if (firstSequences[counter] == 0) {
-            firstSequences[counter] = sequence;
+    private void addUnexpected(Readback.Message message) {
+        String writer = replica.writerId(message).orElse("stranger");
+        TreeSet<Long> counters = unexpectedByWriter.computeIfAbsent(writer, unused -> new TreeSet<>());
+        if (counters.size() < MAX_UNEXPECTED_PER_WRITER) {
+            counters.add(message.counter());
+        }
+    }
+
+    private void recordSequence(int writer, int counter, long sequence) {
+        if (firstSequence(writer, counter) == 0) {
+            firstSequences.get(writer)[counter] = sequence;
         } else {
-            duplicates.set(counter);
+            duplicates.get(writer).set(counter);
         }
     }
 
     private String key(int writer, long counter) {
-        return new Payload(ledger.header().run(), ledger.histories.get(writer).writer, counter).key(keys);
+        return new Payload(ledger.header().run(), ledger.histories().get(writer).writer(), counter).key(keysPerWriter);
     }
 
-    /** The sequence at which a message was first read; 0 if it was not read. */
+    /** Returns the lowest sequence at which a message is stored; 0 if it is not stored. */
     long firstSequence(int writer, int counter) {
         return firstSequences.get(writer)[counter];
     }
 
-    /** Returns whether the message was read at two sequences. */
     boolean isDuplicated(int writer, int counter) {
-        return twice.get(writer).get(counter);
+        return duplicates.get(writer).get(counter);
     }
 
     /**
-     * Returns whether the key of a message has a newer value: one that was sent later, perhaps after the ledger was cut
-     * off, or one that was stored later, because it was sent again or came from another sender, such as another load.
+     * Returns whether the key of a message has a newer value. That is one that was sent later, perhaps after the ledger
+     * was truncated, or one that was stored later, because it was retried or came from another publisher.
      *
-     * @param sequence the sequence at which the message was stored
+     * @param sequence the sequence in the message's ack
      */
     boolean isOverwritten(int writer, int counter, long sequence) {
         String key = key(writer, counter);
-        long[] last = newestByKey.getOrDefault(key, new long[2]);
-        return last[0] > counter || last[1] > sequence || replica.lastForeignSequence(key) > sequence;
+        Newest newest = newestByKey.getOrDefault(key, Newest.NONE);
+        return newest.counter() > counter
+                || newest.sequence() > sequence
+                || replica.lastForeignSequence(key) > sequence;
     }
 
+    /** Returns the messages of this run that, according to the ledger, were never sent to this stream. */
     Intervals unexpected() {
         var intervals = new Intervals();
-        unexpectedByWriter.forEach((writer, counters) -> counters.forEach(c -> intervals.add(writer, c)));
+        unexpectedByWriter.forEach((writer, counters) -> counters.forEach(counter -> intervals.add(writer, counter)));
         return intervals;
     }
 
-    /** The number of messages that are not from this run. */
+    /** Returns the number of messages that are not from this run. */
     long foreign() {
         return foreign;
     }
 
-    /** The number of messages that were sent after the ledger was cut off. */
+    /** Returns the number of messages that were sent after the end of a truncated ledger. */
     long beyondLedger() {
         return beyondLedger;
     }

@@ -3,22 +3,24 @@ package io.stretchc.lab.ledger;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The audit of one stream.
  *
- * @param leader the server whose copy was compared with the ledger; null if there was none, in which case only the
- *     figures of the ledger mean anything
- * @param lost acknowledged messages that are missing from the leader's copy without another explanation
- * @param lostButHeld the number of lost messages that other servers still have, by server
- * @param rpoNanos nanoseconds from sending the first lost message to the ack of the last one; 0 if none is lost
- * @param duplicated messages that are stored at more than one sequence
- * @param unexpected messages in the stream that were never sent according to the ledger
- * @param divergences copies that contradict the leader's
- * @param behind the number of the leader's last messages that a copy does not have yet, by server
- * @param messagesByServer the number of messages on each server that was read
+ * @param leader the server whose replica was compared with the ledger; null if it could not be read, in which case only
+ *     the counts from the ledger are meaningful
+ * @param lost the acknowledged messages that are missing from the leader's replica without an explanation
+ * @param lostButHeld the number of lost messages that followers still have, by server
+ * @param rpoNanos the time from sending the first lost message to the ack of the last one; 0 if none is lost
+ * @param duplicated the messages that are stored at more than one sequence
+ * @param unexpected the stored messages that, according to the ledger, were never sent
+ * @param divergences the replicas that contradict the leader's
+ * @param behind the number of the leader's last messages that a follower does not have yet, by server
+ * @param messagesByServer the number of messages on each replica that was read
+ * @param unread the reason for each replica that could not be read, by server
  */
 public record StreamAudit(
         Header.Stream stream,
@@ -36,21 +38,23 @@ public record StreamAudit(
         SortedMap<String, Integer> messagesByServer,
         SortedMap<String, String> unread) {
     /**
-     * Numbers of messages.
+     * Numbers of messages, and of attempts to send them.
      *
-     * @param attempts attempts to send, including repeated ones
-     * @param messages messages sent at least once
-     * @param acked acknowledged
-     * @param ok sent and read
-     * @param recovered read, although the outcome of sending was unknown
-     * @param unknown not read, and the outcome of sending was unknown
-     * @param refused refused at every attempt, and not read
-     * @param overwritten acknowledged, and replaced by a later message with the same key from any sender
-     * @param consumed acknowledged, removed from the stream, and delivered to a consumer before
-     * @param undetermined acknowledged and removed, perhaps legitimately: by a consumer after the end of the ledger, or by
-     *     the limits of the stream
-     * @param beyondLedger read, but sent after the ledger was cut off
-     * @param foreign read, but not from this run
+     * @param attempts attempts, including retries
+     * @param messages messages that were sent at least once
+     * @param acked messages that were acknowledged
+     * @param ok messages that are stored, or were consumed from a queue
+     * @param recovered those of {@code ok} that were never acknowledged
+     * @param unknown messages that are not stored, and for which some attempt had no response
+     * @param refused messages that are not stored, and were refused at every attempt
+     * @param overwritten acknowledged messages that a later value of the same key has replaced
+     * @param consumed those of {@code ok} that were consumed and are no longer stored
+     * @param undetermined acknowledged messages that may have been removed legitimately: by a consumer after the end of
+     *     the ledger, or by the stream's limits
+     * @param beyondLedger stored messages that were sent after the end of a truncated ledger
+     * @param foreign stored messages that are not from this run
+     * @param timeouts attempts without a response
+     * @param refusals attempts that were refused
      */
     public record Counts(
             @JsonProperty("attempts") long attempts,
@@ -68,23 +72,27 @@ public record StreamAudit(
             @JsonProperty("timeouts") long timeouts,
             @JsonProperty("refusals") long refusals) {}
 
-    /** The number of lost acknowledged messages: the RPO in messages. */
+    /** Returns the number of lost acknowledged messages, which is the RPO in messages. */
     public long lostMessages() {
         return lost.values().stream().mapToLong(Intervals::messages).sum();
     }
 
-    /** Returns whether a copy has a message of this run. */
+    /** Returns whether any replica stores a message of this run. */
     public boolean hasMessagesOfRun() {
         return counts.ok() - counts.consumed() + counts.beyondLedger() + unexpected.messages() > 0
                 || !lostButHeld.isEmpty();
     }
 
-    /** Returns whether a promise is broken. */
+    /** Returns whether a guarantee of JetStream was violated. */
     public boolean hasViolation() {
         return lostMessages() > 0
                 || duplicated.messages() > 0
                 || unexpected.messages() > 0
                 || !divergences.isEmpty()
                 || floorsBack.stream().anyMatch(FloorBack::lasting);
+    }
+
+    public Intervals lostAt(LossPosition position) {
+        return Objects.requireNonNull(lost.get(position));
     }
 }

@@ -5,13 +5,13 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copies of a stream that could be read.
+ * What could be read from the replicas of a stream.
  *
- * @param leader the copy of the stream's leader, from which clients read; null if there is none, so that nothing can be
+ * @param leader the leader's replica, from which clients read; null if it could not be read, so that nothing can be
  *     concluded
- * @param others copies of the other replicas
- * @param unread servers whose copy could not be read, each with the reason
- * @param floors ack floors of the stream's consumers, by name
+ * @param others the replicas of the followers
+ * @param unread the reason for each replica that could not be read, by server
+ * @param floors the current ack floors, by consumer
  */
 public record StreamCopies(
         String stream,

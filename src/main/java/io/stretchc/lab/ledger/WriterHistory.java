@@ -4,48 +4,60 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The messages that one writer sent to a stream, by counter from 1 on, and what became of them. */
+/** The messages that one writer sent, numbered from 1, and the outcome of each. */
 final class WriterHistory {
-    final String writer;
-
-    /** The index of the stream in the header. */
-    final int stream;
-
-    /** When a message was sent last, for the first time or again. */
-    long lastAttemptAt;
-
-    /** When an attempt was refused or got no answer. */
-    final List<Long> failureTimes = new ArrayList<>();
-
+    private final String writer;
+    private final int streamIndex;
     private final List<Message> messages = new ArrayList<>();
+    private final List<Long> failureTimes = new ArrayList<>();
+    private long lastAttemptAt;
 
-    WriterHistory(String writer, int stream) {
+    WriterHistory(String writer, int streamIndex) {
         this.writer = writer;
-        this.stream = stream;
+        this.streamIndex = streamIndex;
     }
 
-    /** What became of a message. */
+    /** What the ledger records about one message. Times are in nanoseconds since the load began. */
     static final class Message {
         private static final long NEVER = Long.MIN_VALUE;
 
-        final long sentAt;
-        long ackedAt = NEVER;
-
-        /** The sequence at which the stream reported the message as stored. */
-        long sequence;
-
-        /** The sequence at which a consumer first received the message; 0 if none did. */
-        long deliveredSequence;
-
-        boolean deliveredAtTwoSequences;
+        private final long sentAt;
+        private long ackedAt = NEVER;
+        private long sequence;
+        private long deliveredSequence;
+        private boolean deliveredAtTwoSequences;
         private int unrefusedAttempts;
 
-        Message(long sentAt) {
+        private Message(long sentAt) {
             this.sentAt = sentAt;
+        }
+
+        /** Returns the time of the first attempt. */
+        long sentAt() {
+            return sentAt;
         }
 
         boolean isAcked() {
             return ackedAt != NEVER;
+        }
+
+        /** Returns the time of the first ack, if {@link #isAcked}. */
+        long ackedAt() {
+            return ackedAt;
+        }
+
+        /** Returns the stream sequence in the first ack, if {@link #isAcked}. */
+        long sequence() {
+            return sequence;
+        }
+
+        /** Returns the stream sequence of the first delivery to a consumer; 0 if there was none. */
+        long deliveredSequence() {
+            return deliveredSequence;
+        }
+
+        boolean wasDeliveredAtTwoSequences() {
+            return deliveredAtTwoSequences;
         }
 
         /** Returns whether every attempt was refused, so that the message cannot be stored. */
@@ -54,53 +66,80 @@ final class WriterHistory {
         }
     }
 
-    /** The highest counter. */
-    int size() {
-        return messages.size();
+    String writer() {
+        return writer;
     }
 
-    Stream<Message> messages() {
-        return messages.stream();
+    /** Returns the index of the writer's stream in the ledger's header. */
+    int streamIndex() {
+        return streamIndex;
+    }
+
+    long lastAttemptAt() {
+        return lastAttemptAt;
+    }
+
+    /** Returns the times at which an attempt was refused or timed out. */
+    Stream<Long> failureTimes() {
+        return failureTimes.stream();
+    }
+
+    /** Returns the time of the first ack of each acknowledged message. */
+    Stream<Long> ackTimes() {
+        return messages.stream().filter(Message::isAcked).map(Message::ackedAt);
+    }
+
+    /** Returns the number of messages, which is also the highest counter. */
+    int size() {
+        return messages.size();
     }
 
     Message message(long counter) {
         return messages.get((int) counter - 1);
     }
 
-    /** Records what a ledger says about a message. The counters have no gaps, and an outcome follows its attempt. */
+    /**
+     * Records an attempt or its outcome.
+     *
+     * @throws LedgerException if the counters have a gap, or an outcome precedes the first attempt
+     */
     void add(LedgerEntry.Sent sent) throws LedgerException {
         if (sent instanceof LedgerEntry.Attempt && sent.counter() == size() + 1L) {
             messages.add(new Message(sent.at()));
         }
-        if (sent.counter() < 1 || sent.counter() > size()) {
+        if (!hasMessage(sent.counter())) {
             throw new LedgerException(
                     "writer " + writer + " has no message " + sent.counter() + " yet, its last is " + size());
         }
         Message message = message(sent.counter());
-        if (sent instanceof LedgerEntry.Refused || sent instanceof LedgerEntry.Timeout) {
-            failureTimes.add(sent.at());
-        }
         if (sent instanceof LedgerEntry.Attempt) {
             message.unrefusedAttempts++;
             lastAttemptAt = Math.max(lastAttemptAt, sent.at());
         } else if (sent instanceof LedgerEntry.Refused) {
             message.unrefusedAttempts--;
+            failureTimes.add(sent.at());
+        } else if (sent instanceof LedgerEntry.Timeout) {
+            failureTimes.add(sent.at());
         } else if (sent instanceof LedgerEntry.Ack ack && !message.isAcked()) {
             message.ackedAt = ack.at();
             message.sequence = ack.sequence();
         }
     }
 
-    /** Records that a consumer took a message; does nothing if the ledger does not know it. */
-    void recordDelivery(LedgerEntry.Taken consumed) {
-        if (consumed.counter() < 1 || consumed.counter() > size()) {
+    /** Records a delivery to a consumer. A message that the ledger does not know is ignored. */
+    void recordDelivery(LedgerEntry.Taken delivery) {
+        if (!hasMessage(delivery.counter())) {
             return;
         }
-        Message message = message(consumed.counter());
+        Message message = message(delivery.counter());
         if (message.deliveredSequence == 0) {
-            message.deliveredSequence = consumed.sequence();
-        } else if (message.deliveredSequence != consumed.sequence()) {
+            message.deliveredSequence = delivery.sequence();
+        } else if (message.deliveredSequence != delivery.sequence()) {
             message.deliveredAtTwoSequences = true;
         }
+    }
+
+    private boolean hasMessage(long counter) {
+        return counter >= 1 && counter <= size();
     }
 }

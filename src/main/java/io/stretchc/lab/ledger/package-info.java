@@ -1,3 +1,6 @@
-/** The ledger of a load: what it attempted, and the results; and the audit that compares this with the content of streams. */
+/**
+ * The ledger, which records every attempt of a load and its outcome, and the audit, which compares the ledger with the
+ * content of the streams. A message is identified by its writer and a counter.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.lab.ledger;

@@ -17,8 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 
 /**
- * A ledger that is being written. It is buffered; the load flushes it every second, and closing it forces it to disk.
- * Only its owner can read the file. If the disk is full, the load goes on, and closing the ledger reports the fault.
+ * Writes a ledger to a file that only its owner can read. Output is buffered: the load flushes it every second, and
+ * {@link #close} forces it to disk. If the disk is full, the load continues, and {@link #close} reports the error.
  */
 public final class LedgerFile implements LedgerSink, AutoCloseable {
     private final Path file;
@@ -58,7 +58,7 @@ public final class LedgerFile implements LedgerSink, AutoCloseable {
         out.flush();
     }
 
-    /** Deletes the file if it is empty, as after a load that could not begin. */
+    /** Deletes the file if nothing was written to it, as after a load that could not start. */
     public synchronized void discard() throws IOException {
         flush();
         if (channel.size() == 0) {
@@ -70,7 +70,7 @@ public final class LedgerFile implements LedgerSink, AutoCloseable {
     public synchronized void close() throws IOException {
         flush();
         try (channel) {
-            channel.force(true);
+            channel.force(/* metaData= */ true);
         }
         if (out.checkError()) {
             throw new IOException("not everything could be written");

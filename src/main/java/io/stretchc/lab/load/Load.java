@@ -26,27 +26,33 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * A load: the writers of every site send to every stream at a steady rate, consumers take the messages, and a ledger
- * records every event. It ends after its time or when it is stopped. It then waits for open messages, so that as few
- * outcomes as possible are unknown.
+ * Generates load: the writers of every site publish to every stream at a steady rate, consumers fetch the messages, and
+ * a ledger records every event. When its time is up or it is stopped, it waits for the messages in flight, so that as
+ * few outcomes as possible are unknown.
  */
 public final class Load {
     private static final int KEYS_PER_WRITER = 16;
     private static final String CONSUMER = "LOAD";
+    private static final Duration DRAIN_POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration DRAIN_TIMEOUT_AFTER_STOP = Duration.ofSeconds(8);
 
     private final LoadPlan settings;
     private final LoadTransport transport;
     private final CountingSink ledger;
     private final LongSupplier nanoTime;
+    /** Nanoseconds since the load began. */
     private final LongSupplier clock;
+
     private final AtomicLong originNanos = new AtomicLong();
     private final AtomicLong sendingSince = new AtomicLong();
     private final InstantSource wallClock;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final AtomicBoolean draining = new AtomicBoolean();
+    /** Tells the consumers to end once they have fetched all messages. */
     private final AtomicBoolean finishing = new AtomicBoolean();
+    /** Tells the consumers to end at once. */
     private final AtomicBoolean stopped = new AtomicBoolean();
+
     private final List<LoadTransport.TargetStream> targetStreams = new ArrayList<>();
     private final List<LoadWriter> writers = new ArrayList<>();
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
@@ -55,7 +61,7 @@ public final class Load {
     /**
      * Creates a load.
      *
-     * @param nanoTime a steady clock in nanoseconds, with any origin
+     * @param nanoTime a monotonic clock in nanoseconds, with any origin
      */
     public Load(
             LoadPlan settings,
@@ -71,15 +77,15 @@ public final class Load {
         this.wallClock = wallClock;
     }
 
-    /** Ends the load early; any thread may call this. Open messages are still awaited for a short while. */
+    /** Ends the load early, after a short wait for the messages in flight. Any thread may call this. */
     public void stop() {
         stop.countDown();
     }
 
     /**
-     * Runs the load to its end.
+     * Runs the load until it ends.
      *
-     * @param progressListener receives the progress every second
+     * @param progressListener is called every second
      * @return the counts, by stream
      */
     public SortedMap<String, Counted> run(Consumer<LoadProgress> progressListener) throws StretchcException {
@@ -106,7 +112,7 @@ public final class Load {
         return ledger.counts();
     }
 
-    /** A timer that ended by itself met a bug in this program. */
+    /** Rethrows the exception of a periodic task. Such a task ends only if it has a bug. */
     private void checkTimers() throws InterruptedException {
         for (ScheduledFuture<?> timer : timers) {
             if (timer.isDone()) {
@@ -119,6 +125,7 @@ public final class Load {
         }
     }
 
+    /** Creates the missing streams, starts the clock, and describes the run. */
     private Header prepare() throws StretchcException {
         var streams = new ArrayList<Header.Stream>();
         for (StreamSetup setup : settings.streams()) {
@@ -146,6 +153,8 @@ public final class Load {
     }
 
     private void connect(Header header, ScheduledExecutorService executor) throws StretchcException {
+        List<String> streamNames =
+                header.streams().stream().map(Header.Stream::name).toList();
         for (LoadSite site : settings.sites()) {
             LoadTransport.Publisher publisher = transport.openPublisher(
                     site,
@@ -153,10 +162,7 @@ public final class Load {
                             ledger.add(new LedgerEntry.Moved(clock.getAsLong(), site.name(), server, inOwnSite)));
             for (Header.Writer writerEntry : header.writers()) {
                 if (writerEntry.site().equals(site.name())) {
-                    int streamIndex = header.streams().stream()
-                            .map(Header.Stream::name)
-                            .toList()
-                            .indexOf(writerEntry.stream());
+                    int streamIndex = streamNames.indexOf(writerEntry.stream());
                     writers.add(new LoadWriter(
                             writerEntry,
                             settings,
@@ -187,10 +193,10 @@ public final class Load {
         }
     }
 
-    /** Writers take turns, so that their messages are spread evenly over time. */
+    /** Staggers the writers, so that their messages are spread evenly over time. */
     private void startWriters(ScheduledExecutorService executor) {
         sendingSince.set(clock.getAsLong());
-        long intervalNanos = 1_000_000_000L * writers.size() / Math.max(1, settings.rate());
+        long intervalNanos = TimeUnit.SECONDS.toNanos(writers.size()) / Math.max(1, settings.rate());
         for (int i = 0; i < writers.size(); i++) {
             LoadWriter writer = writers.get(i);
             timers.add(executor.scheduleAtFixedRate(
@@ -206,17 +212,17 @@ public final class Load {
         writers.forEach(LoadWriter::finish);
         long deadline = clock.getAsLong() + timeout.toNanos();
         while (writers.stream().anyMatch(w -> w.inFlight() > 0) && clock.getAsLong() < deadline) {
-            LockSupport.parkNanos(20_000_000);
+            LockSupport.parkNanos(DRAIN_POLL_INTERVAL.toNanos());
         }
         finishing.set(true);
         for (Thread thread : consumerThreads) {
-            thread.join(Math.max(1, (deadline - clock.getAsLong()) / 1_000_000));
+            thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - clock.getAsLong())));
         }
     }
 
     private LoadProgress progress() {
         return new LoadProgress(
-                (clock.getAsLong() - sendingSince.get()) / 1_000_000_000,
+                TimeUnit.NANOSECONDS.toSeconds(clock.getAsLong() - sendingSince.get()),
                 draining.get(),
                 writers.stream().mapToLong(LoadWriter::inFlight).sum(),
                 ledger.counts());

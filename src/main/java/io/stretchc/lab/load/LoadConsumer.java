@@ -11,14 +11,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Takes messages of a stream through a durable consumer and acknowledges each of them, until it is told to stop and no
- * message is left.
+ * Fetches and acknowledges the messages of a stream through a durable consumer, and records deliveries and ack floors
+ * in the ledger.
  *
- * @param runId the run whose messages it takes
- * @param clock a steady clock in nanoseconds
- * @param pause waits for a number of nanoseconds
- * @param finishing whether it ends after the remaining messages are taken
- * @param stopped whether it ends at once
+ * @param clock nanoseconds since the load began
+ * @param pause sleeps for a number of nanoseconds
+ * @param finishing set when it is to end after fetching the remaining messages
+ * @param stopped set when it is to end at once
  */
 record LoadConsumer(
         String runId,
@@ -43,7 +42,7 @@ record LoadConsumer(
         while (!stopped.get() && (emptyFetches < EMPTY_FETCHES_TO_FINISH || !finishing.get())) {
             long fetchStart = clock.getAsLong();
             List<LoadTransport.Delivery> messages = subscription.fetch(BATCH_SIZE, FETCH_TIMEOUT);
-            if (messages.isEmpty()) { // a server refuses at once while the consumer has no leader
+            if (messages.isEmpty()) { // A fetch fails at once while the consumer has no leader.
                 pause.accept(FETCH_TIMEOUT.toNanos() - (clock.getAsLong() - fetchStart));
             }
             for (LoadTransport.Delivery message : messages) {
@@ -58,7 +57,9 @@ record LoadConsumer(
         }
     }
 
-    /** A message of another load is recorded without a writer: its counter would be mistaken for one of this run. */
+    /**
+     * A message of another run is recorded without a writer, because its counter would be mistaken for one of this run.
+     */
     private void consume(LoadTransport.Delivery message) {
         var payload = Payload.parse(message.text()).filter(p -> p.run().equals(runId));
         ledger.add(new LedgerEntry.Taken(

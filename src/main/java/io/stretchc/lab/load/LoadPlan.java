@@ -6,15 +6,14 @@ import java.util.List;
 /**
  * The settings of a load.
  *
- * @param run its id, lower-case letters and digits
- * @param writers number of writers for each site and stream
- * @param rate messages per second of all writers together
+ * @param run the id of the run, in lower-case letters and digits
+ * @param writers the number of writers for each site and stream
+ * @param rate messages per second, of all writers together
  * @param duration how long new messages are sent
- * @param publishTimeout how long an attempt waits for its answer
- * @param retryTimeout how long after its first attempt a message is sent again. It is at most half of the window in which the
- *     stream recognises a {@code Nats-Msg-Id}, two minutes by default, since the stream would store the message twice after
- *     that.
- * @param drainTimeout how long to wait for open messages after the last new one
+ * @param publishTimeout how long an attempt waits for its ack
+ * @param retryTimeout how long after its first attempt a message is still retried. Writers cap it at half of the
+ *     stream's duplicate window (two minutes by default), because a later retry could be stored twice.
+ * @param drainTimeout how long to wait for the messages in flight after the last new one
  */
 public record LoadPlan(
         String run,

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
-/** The connections to a cluster that a load needs. They survive the loss of servers. */
+/** The connections that a load needs. They reconnect when a server is lost. */
 public interface LoadTransport extends AutoCloseable {
-    /** The name of the connected cluster; empty if it is unknown. */
+    /** Returns the name of the connected cluster; empty if it is unknown. */
     String cluster();
 
-    /** Makes sure that a stream exists and accepts the messages of the load. */
+    /** Creates a stream if it is missing and may be created, and checks that the load can publish to it. */
     TargetStream ensureStream(StreamSetup setup) throws StretchcException;
 
     /** Connects the writers of a site, to its own servers if one of them can be reached. */
@@ -25,44 +25,47 @@ public interface LoadTransport extends AutoCloseable {
     void close();
 
     /**
-     * A stream as it was found.
+     * The actual configuration of a stream.
      *
-     * @param hasLimits whether its own limits may drop messages
-     * @param duplicateWindow how long it recognises a {@code Nats-Msg-Id}; a message that is sent again later may be stored
-     *     twice
-     * @param subject its first subject, with wildcards
+     * @param hasLimits whether its limits may drop messages
+     * @param duplicateWindow how long it recognises a {@code Nats-Msg-Id}; a later retry may be stored twice
+     * @param subject its first subject, which may have wildcards
      */
     record TargetStream(StreamKind kind, int replicas, boolean hasLimits, Duration duplicateWindow, String subject) {
-        /** The subject, with the token of a writer in place of the wildcards. */
+        /** Returns the subject with a token in place of each wildcard. */
         String subject(String token) {
             return subject.replace("*", token).replaceFirst(">$", token);
         }
     }
 
-    /** Receives the server that a line is connected to whenever it changes. */
+    /** Is called whenever a publisher connects to a different server. */
     interface ConnectionListener {
         void connected(String server, boolean inOwnSite);
     }
 
-    /** Sends messages. */
+    /** The connection of one site's writers. */
     interface Publisher {
-        /** Sends a message. An answer always comes, at the latest when {@code patience} is over. */
+        /** Publishes a message. The result always completes, at the latest after the timeout. */
         CompletionStage<PublishResult> publish(
                 String stream, String subject, String messageId, String text, Duration timeout);
     }
 
-    /** Takes messages of a stream. */
+    /** A pull subscription to a durable consumer. */
     interface Subscription {
-        /** The next messages; empty if there are none or the consumer cannot be reached now. */
+        /** Returns the next messages; empty if there are none or the consumer is unreachable. */
         List<Delivery> fetch(int maxMessages, Duration timeout);
 
-        /** Acknowledges a message, without knowing whether the ack arrives. */
+        /** Sends an ack, without waiting for a confirmation. */
         void acknowledge(Delivery message);
 
-        /** The stream sequence up to which the server has every ack; empty if it does not answer now. */
+        /** Returns the consumer's ack floor as a stream sequence; empty if the consumer is unreachable. */
         OptionalLong ackFloor();
     }
 
-    /** A message as a consumer received it. */
+    /**
+     * A message that was delivered to a consumer.
+     *
+     * @param reply the subject for its ack
+     */
     record Delivery(long sequence, String text, String reply) {}
 }

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Sends the messages of one writer. A message without an ack is sent again with the same {@code Nats-Msg-Id}, after a
- * longer pause each time. The number of open messages is limited, so that a stream without a leader is not flooded.
- * Each key has at most one open message, so that a repeated older value never replaces a newer one.
+ * Publishes the messages of one writer. A message without an ack is retried with the same {@code Nats-Msg-Id} and
+ * exponential backoff. The number of messages in flight is limited, so that a stream without a leader is not flooded.
+ * Each key has at most one message in flight, so that the retry of an older value never overwrites a newer one.
  */
 final class LoadWriter {
     private static final int MAX_IN_FLIGHT = 64;
@@ -59,36 +59,37 @@ final class LoadWriter {
         this.executor = executor;
     }
 
-    /** Sends the next message, unless too many are open. */
+    /** Publishes the next message, unless too many are in flight or its key is busy. */
     void sendNext() {
-        long n;
+        long counter;
         synchronized (this) {
-            if (finishing
-                    || inFlight == MAX_IN_FLIGHT
-                    || (kind == StreamKind.LATEST && busyKeys.get(key(lastCounter + 1)))) {
+            counter = lastCounter + 1;
+            boolean keyBusy = kind == StreamKind.LATEST && busyKeys.get(key(counter));
+            if (finishing || inFlight == MAX_IN_FLIGHT || keyBusy) {
                 return;
             }
-            n = ++lastCounter;
+            lastCounter = counter;
             inFlight++;
             if (kind == StreamKind.LATEST) {
-                busyKeys.set(key(n));
+                busyKeys.set(key(counter));
             }
-            ledger.add(new LedgerEntry.Attempt(clock.getAsLong(), identity.id(), n)); // in the order of the counters
+            // First attempts are recorded under the lock, because the ledger needs them in the order of their counters.
+            ledger.add(new LedgerEntry.Attempt(clock.getAsLong(), identity.id(), counter));
         }
-        send(n, clock.getAsLong(), INITIAL_BACKOFF);
+        send(counter, clock.getAsLong(), INITIAL_BACKOFF);
     }
 
-    /** The number of messages without an outcome yet. */
+    /** Returns the number of messages that are neither acknowledged nor abandoned. */
     synchronized int inFlight() {
         return inFlight;
     }
 
-    /** Stops sending new messages. */
+    /** Stops sending new messages. Retries continue. */
     synchronized void finish() {
         finishing = true;
     }
 
-    /** Stops sending anything. */
+    /** Stops sending new messages and retries. */
     synchronized void close() {
         finishing = true;
         closing = true;
@@ -134,6 +135,7 @@ final class LoadWriter {
         }
     }
 
+    /** Returns false if the writer is closed. */
     private synchronized boolean scheduleRetry(long counter, long firstAttemptAt, Duration backoff) {
         if (closing) {
             return false;

@@ -1,11 +1,11 @@
 package io.stretchc.lab.load;
 
-/** The result of sending a message to a stream. */
+/** The result of one attempt to publish a message to a stream. */
 public sealed interface PublishResult {
-    /** The message is stored. */
+    /** The stream acknowledged the message. */
     record Stored(String stream, long sequence, boolean duplicate) implements PublishResult {}
 
-    /** No answer came in time, or the connection broke meanwhile; the message may be stored. */
+    /** No response came in time, or the connection broke. The message may be stored. */
     record NoResponse() implements PublishResult {}
 
     /** The message was refused or could not be sent, so it is not stored. */

@@ -4,12 +4,11 @@ import io.stretchc.lab.ledger.StreamKind;
 import java.util.List;
 
 /**
- * A stream that a load needs.
+ * A stream that a load publishes to.
  *
  * @param subjects the subjects to create it with; ignored if it exists
- * @param tags tags of the servers on which it may be placed; any server if empty
- * @param createIfMissing whether to create it if it is missing
- * @param hasConsumer whether a durable consumer takes part
+ * @param tags the placement tags to create it with; may be empty
+ * @param hasConsumer whether the load also consumes it
  */
 public record StreamSetup(
         String name,

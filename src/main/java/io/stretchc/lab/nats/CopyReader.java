@@ -10,6 +10,7 @@ import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.Replica;
 import io.nats.client.api.StreamInfo;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerIndex;
@@ -34,11 +35,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a stream from each of its replicas. nats-server puts a consumer with one replica in memory on a random replica
- * of the stream; the info of the consumer names that server, and the consumer reads what this server has stored, right
- * or wrong (2.9 to 2.15). So consumers are created until each replica has had one. Counts are not enough: after an
- * empty quorum, 2.10.27 shows a replica as current, with as many messages as the leader, although hundreds of them
- * differ. Direct gets are not enough either: the fastest replica answers them.
+ * Reads a stream from each of its replicas. nats-server places an in-memory consumer with one replica on a random
+ * replica of the stream. The consumer's info names that server, and the consumer delivers what that server has stored,
+ * right or wrong (2.9 to 2.15). So consumers are created until each replica has had one.
+ *
+ * <p>Comparing counts is not enough: after an empty quorum, 2.10.27 reports a replica as current, with as many messages
+ * as the leader, although hundreds of them differ. Direct gets are not enough either, because the fastest replica
+ * responds.
  *
  * <p>A work queue accepts no second consumer, so only its leader is read, message by message.
  */
@@ -49,24 +52,24 @@ public record CopyReader(JetStreams account) implements AutoCloseable {
     private static final Duration INACTIVE_THRESHOLD = Duration.ofSeconds(30);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Connects with a login to the account of the streams. */
+    /** Connects to the account of the streams. */
     public static CopyReader connect(Login credentials) throws QueryFault {
         return new CopyReader(new JetStreams(
                 Connector.connect(credentials, o -> o.connectionName("stretchc audit")), credentials.apiPrefix()));
     }
 
-    /** The name of the connected cluster; empty if it is unknown. */
+    /** Returns the name of the connected cluster; empty if it is unknown. */
     public String cluster() {
         return account.cluster();
     }
 
-    /** Nothing of a stream could be read; the reason stands for all of its servers. */
+    /** Returns the result for a stream of which no replica could be read. */
     private static StreamCopies unreadable(Header.Stream stream, @Nullable Readback leader, String reason) {
         return new StreamCopies(
                 stream.name(), leader, List.of(), new TreeMap<>(Map.of("the stream", reason)), new TreeMap<>());
     }
 
-    /** Reads the copies of a stream of a ledger. The result says what could not be read. */
+    /** Reads the replicas of one of the ledger's streams. Failures are part of the result. */
     public StreamCopies read(LedgerIndex ledger, Header.Stream stream, Duration timeout) {
         StreamInfo info;
         try {
@@ -91,9 +94,7 @@ public record CopyReader(JetStreams account) implements AutoCloseable {
     private StreamCopies readReplicas(LedgerIndex ledger, Header.Stream stream, StreamInfo info, Duration timeout) {
         var missing = new TreeMap<String, String>();
         for (Replica replica : followers(info)) {
-            missing.put(
-                    replica.getName(),
-                    replica.isCurrent() ? "current" : replica.isOffline() ? "offline" : "not current");
+            missing.put(replica.getName(), describeState(replica));
         }
         String leader = leaderName(info.getClusterInfo());
         missing.put(leader, "leader");
@@ -123,6 +124,13 @@ public record CopyReader(JetStreams account) implements AutoCloseable {
                 stream.name(), leaderContent, List.copyOf(read.values()), missing, readAckFloors(stream));
     }
 
+    private static String describeState(Replica replica) {
+        if (replica.isCurrent()) {
+            return "current";
+        }
+        return replica.isOffline() ? "offline" : "not current";
+    }
+
     private static ConsumerConfiguration readerConsumer() {
         return ConsumerConfiguration.builder()
                 .ackPolicy(AckPolicy.None)
@@ -132,6 +140,7 @@ public record CopyReader(JetStreams account) implements AutoCloseable {
                 .build();
     }
 
+    /** A standalone server reports no leader, and is the leader itself. */
     private String leaderName(@Nullable ClusterInfo cluster) {
         String name = cluster == null ? null : cluster.getLeader();
         return name == null || name.isEmpty()
@@ -144,7 +153,7 @@ public record CopyReader(JetStreams account) implements AutoCloseable {
         return cluster == null || cluster.getReplicas() == null ? List.of() : cluster.getReplicas();
     }
 
-    /** Receives all messages of a consumer; a fault if they stop before the end. */
+    /** Adds all pending messages of a consumer to the content, and fails if they stop before the end. */
     private void pullAll(String stream, ConsumerInfo consumer, Readback content)
             throws IOException, JetStreamApiException {
         JetStreamSubscription messages = account.messages(stream, consumer.getName());
@@ -188,7 +197,7 @@ public record CopyReader(JetStreams account) implements AutoCloseable {
         return new StreamCopies(stream.name(), read, List.of(), unread, readAckFloors(stream));
     }
 
-    /** The first message from a sequence on; null if there is none. */
+    /** Returns the first message at or after a sequence; null if there is none. */
     private @Nullable JsonNode nextMessage(String stream, long sequence) throws IOException {
         String request = "{\"seq\":" + sequence + ",\"next_by_subj\":\">\"}";
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
@@ -200,7 +209,9 @@ public record CopyReader(JetStreams account) implements AutoCloseable {
                 if (response.has("message")) {
                     return response.path("message");
                 }
-                if (response.path("error").path("code").asInt() == STATUS_NOT_FOUND) {
+                if (JetStreamApiError.from(response)
+                        .filter(error -> error.status() == STATUS_NOT_FOUND)
+                        .isPresent()) {
                     return null;
                 }
             } catch (InterruptedException e) {

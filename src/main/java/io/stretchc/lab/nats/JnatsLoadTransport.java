@@ -29,7 +29,7 @@ public record JnatsLoadTransport(Login credentials, String run, JetStreams accou
     private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(40);
     private static final Duration ACK_WAIT = Duration.ofSeconds(5);
 
-    /** Connects with a login to the account of the streams. */
+    /** Connects to the account of the streams. */
     public static JnatsLoadTransport connect(Login credentials, String run) throws QueryFault {
         Connection connection =
                 Connector.connect(credentials, o -> o.connectionName("stretchc load " + run + " consumers"));
@@ -67,15 +67,13 @@ public record JnatsLoadTransport(Login credentials, String run, JetStreams accou
                     "The stream " + Messages.of(setup.name())
                             + " has no subjects, as a mirror, so a load cannot send to it.");
         }
-        StreamKind kind = actual.getRetentionPolicy() != RetentionPolicy.Limits
-                ? StreamKind.QUEUE
-                : actual.getMaxMsgsPerSubject() > 0 ? StreamKind.LATEST : StreamKind.LOG;
+
         boolean hasLimits = actual.getMaxMsgs() > 0
                 || actual.getMaxBytes() > 0
                 || (actual.getMaxAge() != null && !actual.getMaxAge().isZero());
         Duration duplicateWindow = actual.getDuplicateWindow() == null ? Duration.ZERO : actual.getDuplicateWindow();
         return new TargetStream(
-                kind,
+                kindOf(actual),
                 actual.getReplicas(),
                 hasLimits,
                 duplicateWindow,
@@ -94,7 +92,7 @@ public record JnatsLoadTransport(Login credentials, String run, JetStreams accou
         switch (setup.kind()) {
             case LOG -> {}
             case QUEUE -> stream.retentionPolicy(RetentionPolicy.WorkQueue);
-            case LATEST -> // this is the configuration of a key-value bucket with a history of one
+            case LATEST -> // The configuration of a key-value bucket with a history of one.
                 stream.maxMessagesPerSubject(1)
                         .discardPolicy(DiscardPolicy.New)
                         .allowRollup(true)
@@ -133,5 +131,12 @@ public record JnatsLoadTransport(Login credentials, String run, JetStreams accou
     @Override
     public void close() {
         connections.forEach(Connector::close);
+    }
+
+    private static StreamKind kindOf(StreamConfiguration config) {
+        if (config.getRetentionPolicy() != RetentionPolicy.Limits) {
+            return StreamKind.QUEUE;
+        }
+        return config.getMaxMsgsPerSubject() > 0 ? StreamKind.LATEST : StreamKind.LOG;
     }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The connection of a site's writers. Without a connection, messages are refused at once and not kept for later. */
+/** The connection of one site's writers. While it is down, messages are refused at once instead of being buffered. */
 final class JnatsPublisher implements LoadTransport.Publisher {
     private static final PublishResult NO_RESPONDERS = new PublishResult.Refused("nobody listens (503)");
     private final LoadSite site;
@@ -76,7 +76,7 @@ final class JnatsPublisher implements LoadTransport.Publisher {
                     return true;
                 }
             } catch (CredentialsException e) {
-                // an address that is not valid belongs to no site
+                // An invalid address belongs to no site.
             }
         }
         return false;
@@ -98,7 +98,7 @@ final class JnatsPublisher implements LoadTransport.Publisher {
             return nats.requestWithTimeout(message, timeout.plusSeconds(1))
                     .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
                     .handle((reply, failure) -> reply == null ? resultOfFailure(failure) : resultOfReply(reply));
-        } catch (IllegalStateException e) { // the library throws this while it has no server
+        } catch (IllegalStateException e) { // The client library throws this while it is disconnected.
             return CompletableFuture.completedFuture(new PublishResult.Refused("no connection"));
         }
     }

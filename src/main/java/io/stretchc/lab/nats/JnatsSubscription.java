@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** A pull consumer, asked batch by batch. */
+/** Fetches from a pull consumer in batches. */
 record JnatsSubscription(JetStreams account, String stream, String consumer, JetStreamSubscription messages)
         implements LoadTransport.Subscription {
     @Override
@@ -19,7 +19,7 @@ record JnatsSubscription(JetStreams account, String stream, String consumer, Jet
                             m.metaData().streamSequence(), JetStreams.text(m), String.valueOf(m.getReplyTo())))
                     .toList();
         } catch (IllegalStateException e) {
-            return List.of(); // the connection is between two servers, or the consumer between two leaders
+            return List.of(); // The client is reconnecting, or the consumer is electing a leader.
         }
     }
 
@@ -28,7 +28,7 @@ record JnatsSubscription(JetStreams account, String stream, String consumer, Jet
         try {
             account.connection().publish(message.reply(), "+ACK".getBytes(StandardCharsets.UTF_8));
         } catch (IllegalStateException e) {
-            // the server delivers the message again
+            // The server will redeliver the message.
         }
     }
 

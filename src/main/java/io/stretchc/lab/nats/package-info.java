@@ -1,4 +1,3 @@
-@NullMarked
+/** Connects the load and the audit to a real cluster, with the NATS client library. */
+@org.jspecify.annotations.NullMarked
 package io.stretchc.lab.nats;
-
-import org.jspecify.annotations.NullMarked;

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.driver.process.LocalServerException;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.List;
 
 /**
- * The distance between the sites of a lab: what happens to each packet on its way from one to another.
+ * The simulated network between the sites of a lab.
  *
- * @param delay the time that it takes
- * @param jitter by how much this time varies, up and down
- * @param lossPercent the percentage of packets that never arrive
+ * @param delay the one-way delay of a packet
+ * @param jitter how much the delay varies, up and down
+ * @param lossPercent the percentage of packets that are dropped
  */
 public record Distance(
         @JsonProperty("delay_ms") Duration delay,
@@ -19,11 +20,7 @@ public record Distance(
     private static final Duration MAX_DELAY = Duration.ofMillis(300);
     private static final double MAX_LOSS_PERCENT = 10;
 
-    /**
-     * Checks a distance.
-     *
-     * @throws LabFault when no lab can have it
-     */
+    /** Validates the options of {@code lab up}, and creates the profile. */
     public static Distance of(Duration delay, Duration jitter, double loss) throws LocalServerException {
         if (delay.compareTo(MAX_DELAY) > 0 || !delay.equals(Duration.ofMillis(delay.toMillis()))) {
             throw LocalServerException.invalid(
@@ -38,12 +35,12 @@ public record Distance(
         return new Distance(delay, jitter, loss);
     }
 
-    /** Returns the longest time in which another site answers, if no packet is lost. */
+    /** Returns the longest round-trip time between two sites, if no packet is lost. */
     public Duration roundTrip() {
         return delay.plus(jitter).multipliedBy(2);
     }
 
-    /** Returns the loss as a number without needless digits. */
+    /** Returns the loss percentage without trailing zeros. */
     String lossText() {
         return formatNumber(lossPercent);
     }
@@ -56,15 +53,19 @@ public record Distance(
         return time.toMillis() + "ms";
     }
 
-    /** Returns it in words. */
+    /** Describes the profile for {@code lab status}. */
     public String text() {
         return formatMillis(delay) + " each way, " + formatMillis(jitter) + " more or less; " + lossText()
                 + "% of the packets are lost";
     }
 
-    /** Returns it as the options of {@code lab up}. */
+    /** Returns the options of {@code lab up} that create this profile. */
+    public List<String> toOptions() {
+        return List.of("--delay", formatMillis(delay), "--jitter", formatMillis(jitter), "--loss", lossText() + "%");
+    }
+
     @Override
     public String toString() {
-        return "--delay " + formatMillis(delay) + " --jitter " + formatMillis(jitter) + " --loss " + lossText() + "%";
+        return String.join(" ", toOptions());
     }
 }

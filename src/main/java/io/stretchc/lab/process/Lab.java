@@ -29,16 +29,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
- * A lab whose processes can be started, stopped and cut off. A command that changes a lab holds its lock; reading
- * needs none.
+ * A locked lab, whose servers can be started, stopped and partitioned. Only commands that change a lab need the lock;
+ * others read its {@link LabState}.
  *
- * <p>Methods here wait for processes, never for the cluster: an observation shows what the cluster makes of a change.
+ * <p>The methods wait for processes, never for the cluster.
  */
 public final class Lab implements Closeable {
     private static final int MAX_LOG_BYTES = 1 << 20;
+    private static final int MAX_NETWORKS = 256;
 
     private final LabHome home;
     private final Map<String, String> environment;
@@ -54,72 +55,88 @@ public final class Lab implements Closeable {
     }
 
     /**
-     * An opened lab: newly made, or the existing one if it has the same content.
+     * The result of {@link #make}.
      *
-     * @param notes how it differs from the original topology, one sentence each
-     * @param fresh whether the lab was newly made
+     * @param notes how the lab differs from the topology, one sentence each
+     * @param fresh whether the lab was created by this call
      */
     public record Opened(Lab lab, List<String> notes, boolean fresh) {}
 
     /**
-     * Makes a lab with its files, or opens the existing one of the same name and content. Starts nothing.
+     * Creates a lab with its files, or opens the existing lab of the same name and content. Starts no server.
      *
-     * @param environment variables for the servers
-     * @throws LabFault when another lab has the name, or the machine refuses
+     * @param environment the variables for the servers
+     * @throws LocalServerException if a different lab has the name, or the files or the network cannot be created
      */
     public static Opened make(LabHome home, LabPlan spec, Map<String, String> environment) throws LocalServerException {
         Closeable lock = home.lock(spec.name());
-        boolean created = false;
-        String network = null;
         try {
             Optional<LabState> existing = home.find(spec.name());
-            created = existing.isEmpty();
-            if (created && Processes.runsBelow(home.directory(spec.name()))) {
-                created = false; // the lab existed before, so it must not be deleted
-                throw LocalServerException.refused(
-                        "Servers of a former lab `" + spec.name() + "` still run, but its state is gone. End them with"
-                                + " `stretchc lab down --lab " + spec.name() + "`.");
-            }
-            Path directory = home.directory(spec.name());
-            LabPlan.Key key = spec.secrets().leafKey();
-            network = existing.isPresent()
-                    ? existing.get().network()
-                    : spec.useNamespaces() ? claimFreeNetwork(home, directory) : null;
-            LabPlan.Compiled compiled = spec.compile(
-                    directory,
-                    existing.map(LabState::password).orElse(spec.secrets().password()),
-                    existing.map(LabState::leafKey).orElse(key.publicKey()),
-                    network);
-            if (existing.isPresent()) {
-                checkSameContent(existing.get(), compiled.state(), spec);
-            }
-            LabState state =
-                    existing.map(b -> compiled.state().withPartitions(b.cuts())).orElse(compiled.state());
-            var lab = new Lab(home, environment, lock, state);
-            home.stateFile(spec.name()).write(state);
-            lab.writeConfigurations(compiled.files());
-            if (existing.isEmpty()) {
-                lab.writeLeafKeys(key);
-            }
-            if (network != null) {
-                lab.network().up(state.servers(), directory);
-            }
-            return new Opened(lab, compiled.notes(), created);
+            return existing.isPresent()
+                    ? reopen(home, spec, environment, lock, existing.get())
+                    : create(home, spec, environment, lock);
         } catch (LocalServerException | RuntimeException e) {
-            if (created) {
-                if (network != null) {
-                    new Namespaces(network, spec.distance()).down();
-                }
-                home.delete(spec.name());
-            }
             releaseLock(lock);
             throw e;
         }
     }
 
+    /** Rewrites the files of an existing lab and repairs its network, which a reboot removes. */
+    private static Opened reopen(
+            LabHome home, LabPlan spec, Map<String, String> environment, Closeable lock, LabState existing)
+            throws LocalServerException {
+        LabPlan.Compiled compiled =
+                spec.compile(home.directory(spec.name()), existing.password(), existing.leafKey(), existing.network());
+        checkSameContent(existing, compiled.state(), spec);
+        var lab = new Lab(home, environment, lock, compiled.state().withPartitions(existing.cuts()));
+        lab.saveState(lab.state);
+        lab.writeConfigurations(compiled.files());
+        lab.createNetwork(lab.state.servers());
+        return new Opened(lab, compiled.notes(), /* fresh= */ false);
+    }
+
+    /** Creates a lab. If that fails, nothing of it remains. */
+    private static Opened create(LabHome home, LabPlan spec, Map<String, String> environment, Closeable lock)
+            throws LocalServerException {
+        Path directory = home.directory(spec.name());
+        if (Processes.runsBelow(directory)) {
+            throw LocalServerException.refused(
+                    "Servers of a former lab `" + spec.name() + "` still run, but its state is gone. End them with"
+                            + " `stretchc lab down --lab " + spec.name() + "`.");
+        }
+        String network = null;
+        try {
+            if (spec.useNamespaces()) {
+                network = claimFreeNetwork(home, directory);
+            }
+            LabPlan.Key leafKey = spec.secrets().leafKey();
+            LabPlan.Compiled compiled =
+                    spec.compile(directory, spec.secrets().password(), leafKey.publicKey(), network);
+            var lab = new Lab(home, environment, lock, compiled.state());
+            lab.saveState(lab.state);
+            lab.writeConfigurations(compiled.files());
+            lab.writeLeafKeys(leafKey);
+            lab.createNetwork(lab.state.servers());
+            return new Opened(lab, compiled.notes(), /* fresh= */ true);
+        } catch (LocalServerException | RuntimeException e) {
+            if (network != null) {
+                new Namespaces(network, spec.distance()).down();
+            }
+            home.delete(spec.name());
+            throw e;
+        }
+    }
+
+    /** Creates the missing parts of the lab's network, if it has one. */
+    private void createNetwork(List<LocalServer> servers) throws LocalServerException {
+        if (state.network() != null) {
+            network().up(servers, home.directory(state.name()));
+        }
+    }
+
     /**
-     * Changes the lab to another topology of its cluster: writes the new configurations, and adds new servers. It starts, reloads
-     * and stops nothing. Servers that the topology no longer has stay in the lab while they run.
+     * Deploys another topology of the same cluster: writes the new configurations and adds new servers. It starts,
+     * reloads and stops nothing. Servers that the topology no longer has stay in the lab while they run.
      */
     public void changeTopology(LabPlan spec) throws LocalServerException {
         LabPlan.Compiled compiled = spec.compileChange(home.directory(state.name()), state);
@@ -130,22 +147,23 @@ public final class Lab implements Closeable {
                     .noneMatch(s -> s.configuration().equals(old.configuration()))) {
                 servers.add(old);
                 writeConfigurations(
-                        compiled.files().stream() // a replacement that the topology declares as a server by now
+                        compiled
+                                .files()
+                                .stream() // A running replacement that is now declared as a server still reloads its
+                                // old file.
                                 .map(f -> new ConfigFile(Layout.replacementFileOf(f.path()), f.text()))
                                 .filter(f -> old.configuration().endsWith(f.path()))
                                 .toList());
             }
         }
-        if (state.network() != null) {
-            network().up(servers, home.directory(state.name()));
-        }
+        createNetwork(servers);
         saveState(compiled.state().withServers(servers).withPartitions(state.cuts()));
     }
 
     /**
-     * Remembers the topology that all servers run from now on, and forgets the servers that it does not have.
+     * Records the topology that all servers now run, and drops the stopped servers that it does not have.
      *
-     * @param text the content of its file
+     * @param text the content of the topology file
      */
     public void recordRunningTopology(String text, ResolvedTopology topology) throws LocalServerException {
         Path copy = home.topology(state.name());
@@ -156,24 +174,20 @@ public final class Lab implements Closeable {
         }
         Map<LocalServer, ProcessHandle> running = running();
         saveState(state.withServers(state.servers().stream()
-                .filter(s -> running.containsKey(s)
-                        || topology.clusters().stream()
-                                .filter(c -> c.name().equals(s.cluster()))
-                                .flatMap(ClusterModel::all)
-                                .anyMatch(m -> m.name().equals(s.name()) && m.role() == s.role()))
+                .filter(server -> running.containsKey(server) || isDeclared(server, topology))
                 .toList()));
     }
 
     private static String claimFreeNetwork(LabHome home, Path directory) throws LocalServerException {
         Optional<Namespaces> abandoned = Namespaces.findOwnedBy(directory);
         if (abandoned.isPresent()) {
-            abandoned.get().down(); // left by a lab whose state is gone
+            abandoned.get().down(); // A lab whose state is gone left it behind.
         }
         List<String> used = home.all().stream()
                 .map(LabState::network)
                 .filter(n -> n != null)
                 .toList();
-        for (int i = 0; i < 256; i++) {
+        for (int i = 0; i < MAX_NETWORKS; i++) {
             String network = Namespaces.network(i);
             if (!used.contains(network) && new Namespaces(network, null).tryClaim(directory)) {
                 return network;
@@ -182,25 +196,32 @@ public final class Lab implements Closeable {
         throw LocalServerException.refused("All 256 networks for labs are taken. End a lab with `stretchc lab down`.");
     }
 
+    private static boolean isDeclared(LocalServer server, ResolvedTopology topology) {
+        return topology.clusters().stream()
+                .filter(cluster -> cluster.name().equals(server.cluster()))
+                .flatMap(ClusterModel::all)
+                .anyMatch(model -> model.name().equals(server.name()) && model.role() == server.role());
+    }
+
     private static void checkSameContent(LabState existing, LabState wanted, LabPlan spec) throws LocalServerException {
-        boolean sameServers = existing.servers().equals(wanted.servers());
-        boolean sameDistance = Objects.equals(existing.distance(), wanted.distance());
-        if (existing.digest().equals(wanted.digest())
-                && sameServers
-                && sameDistance
-                && spec.useNamespaces() == (existing.network() != null)) {
+        String difference;
+        if (!existing.digest().equals(wanted.digest())) {
+            difference = "its configurations differ";
+        } else if (!existing.servers().equals(wanted.servers())) {
+            difference = "its servers run other versions";
+        } else if (!Objects.equals(existing.distance(), wanted.distance())
+                || spec.useNamespaces() != (existing.network() != null)) {
+            difference = "its sites are another distance apart";
+        } else {
             return;
         }
         throw LocalServerException.refused("A lab `" + existing.name() + "` exists already, made from "
-                + existing.topology() + ", and "
-                + (!existing.digest().equals(wanted.digest())
-                        ? "its configurations differ"
-                        : sameServers ? "its sites are another distance apart" : "its servers run other versions")
-                + ". End it with `stretchc lab down --lab " + existing.name()
+                + existing.topology() + ", and " + difference + ". End it with `stretchc lab down --lab "
+                + existing.name()
                 + "`, or name this one differently with `--name`.");
     }
 
-    /** Opens a lab in order to change it. */
+    /** Locks an existing lab in order to change it. */
     public static Lab open(LabHome home, LabName name, Map<String, String> environment) throws LocalServerException {
         Closeable lock = home.lock(name);
         try {
@@ -252,37 +273,25 @@ public final class Lab implements Closeable {
         }
     }
 
-    /** Returns the running processes. */
     public Map<LocalServer, ProcessHandle> running() {
         return Processes.of(state.servers());
     }
 
     /**
-     * Starts those of the servers that do not run. Their stores stay as they are.
+     * Starts those of the given servers that are not running. Their stores stay as they are.
      *
      * @return the servers that were started
-     * @throws LabFault before any server is started, when one of them cannot be
+     * @throws LocalServerException before any server is started, if the name or a port of one is in use
      */
     public List<LocalServer> start(List<LocalServer> servers) throws LocalServerException {
-        Map<LocalServer, ProcessHandle> running = running();
+        Set<LocalServer> running = running().keySet();
         List<LocalServer> stopped = servers.stream()
-                .filter(s -> !running.containsKey(s))
-                .filter(s -> running.keySet().stream() // a replacement that the topology declares as a server by now
-                        .noneMatch(r -> r.role() == Role.REPLACEMENT && r.name().equals(s.name())))
+                .filter(server -> !running.contains(server) && !runsAsReplacement(server, running))
                 .toList();
         for (LocalServer server : stopped) {
-            for (LocalServer other : running.keySet()) {
-                if (other.name().equals(server.name()) && other.cluster().equals(server.cluster())) {
-                    throw LocalServerException.refused(
-                            other.role() == Role.SERVER
-                                    ? "`" + server.name() + "` runs, and the meta group would take both for one member."
-                                    : "A " + other.role().title() + " runs under the name `" + server.name()
-                                            + "`, and the meta group would take both for one member. `stretchc plan` says"
-                                            + " how `" + server.name() + "` comes back.");
-                }
-            }
+            checkNameFree(server, running);
             if (server.namespace() == null) {
-                checkPortsFree(server, running.keySet());
+                checkPortsFree(server, running);
             }
         }
         Path directory = home.directory(state.name());
@@ -295,11 +304,32 @@ public final class Lab implements Closeable {
         return stopped;
     }
 
+    /** Returns whether a server is still running under the configuration that it had as a replacement. */
+    private static boolean runsAsReplacement(LocalServer server, Collection<LocalServer> running) {
+        return running.stream()
+                .anyMatch(other ->
+                        other.role() == Role.REPLACEMENT && other.name().equals(server.name()));
+    }
+
+    private static void checkNameFree(LocalServer server, Collection<LocalServer> running) throws LocalServerException {
+        for (LocalServer other : running) {
+            if (other.name().equals(server.name()) && other.cluster().equals(server.cluster())) {
+                throw LocalServerException.refused(
+                        other.role() == Role.SERVER
+                                ? "`" + server.name() + "` runs, and the meta group would take both for one member."
+                                : "A " + other.role().title() + " runs under the name `" + server.name()
+                                        + "`, and the meta group would take both for one member. `stretchc plan` says"
+                                        + " how `" + server.name() + "` comes back.");
+            }
+        }
+    }
+
     /** Returns whether a server had a store when {@link #start} first started it, and so ran before. */
     public boolean hasRunBefore(LocalServer server) {
         return hadStoreAtFirstStart.getOrDefault(server, false);
     }
 
+    /** A variable that the configurations read and the environment lacks gets the lab's password as its value. */
     private Map<String, String> serverEnvironment() {
         var variables = new LinkedHashMap<String, String>();
         for (String name : state.variables()) {
@@ -342,22 +372,28 @@ public final class Lab implements Closeable {
         }
     }
 
-    /** The names of the clusters that run on this machine and to which the gateways of a lab lead. */
+    /** Returns the names of the clusters that the topology's gateways lead to and that are running on this machine. */
     public static List<String> connected(ResolvedTopology topology) {
         ClusterModel cluster = topology.backbone();
-        return Stream.ofNullable(LabTopology.localGateway(cluster))
-                .flatMap(g -> g.others(cluster.name()).stream())
-                .filter(o -> o.hosts().stream()
-                        .anyMatch(h ->
-                                isPortInUse(Layout.LOOPBACK, Integer.parseInt(h.substring(h.lastIndexOf(':') + 1)))))
+        GatewaySpec gateway = LabTopology.localGateway(cluster);
+        if (gateway == null) {
+            return List.of();
+        }
+        return gateway.others(cluster.name()).stream()
+                .filter(remote -> remote.hosts().stream().anyMatch(Lab::isListening))
                 .map(GatewaySpec.Remote::name)
                 .toList();
     }
 
+    private static boolean isListening(String loopbackAddress) {
+        int port = Integer.parseInt(loopbackAddress.substring(loopbackAddress.lastIndexOf(':') + 1));
+        return isPortInUse(Layout.LOOPBACK, port);
+    }
+
     /**
-     * Deletes the stores of servers, as replacing their disks does.
+     * Deletes the stores of servers, as if their disks were replaced.
      *
-     * @throws LabFault when one of them runs; nothing is deleted then
+     * @throws LocalServerException if one of them is running; nothing is deleted then
      */
     public void wipe(List<LocalServer> servers) throws LocalServerException {
         checkStopped(servers);
@@ -368,28 +404,43 @@ public final class Lab implements Closeable {
     }
 
     /**
-     * Moves the stores of servers to disks that are almost full, or back to one with room.
+     * Moves the stores of stopped servers to disks that are almost full.
      *
-     * @throws LabFault when one of them runs, or this machine does not permit it
+     * @throws LocalServerException if one of them is running, or this process may not mount a file system
      */
-    public void fill(List<LocalServer> servers, boolean room) throws LocalServerException {
+    public void fillDisks(List<LocalServer> servers) throws LocalServerException {
         checkStopped(servers);
         for (LocalServer server : servers) {
-            if (room) {
-                SmallDisk.unmount(server.store());
-            } else {
-                SmallDisk.mount(server.store());
-            }
+            SmallDisk.mount(server.store());
         }
     }
 
-    /** Returns whether this machine permits {@link #fill}. */
+    /** Undoes {@link #fillDisks}. The servers must be stopped. */
+    public void freeDisks(List<LocalServer> servers) throws LocalServerException {
+        checkStopped(servers);
+        for (LocalServer server : servers) {
+            SmallDisk.unmount(server.store());
+        }
+    }
+
+    // REMOVE: use freeDisks (true) or fillDisks (false)
+    public void fill(List<LocalServer> servers, boolean undo) throws LocalServerException {
+        if (undo) {
+            freeDisks(servers);
+        } else {
+            fillDisks(servers);
+        }
+    }
+
+    /** Returns whether this machine permits {@link #fillDisks}. */
     public static boolean canFill() {
         return SmallDisk.canMount();
     }
 
     private static void checkStopped(List<LocalServer> servers) throws LocalServerException {
-        for (LocalServer server : Processes.of(servers).keySet()) {
+        Set<LocalServer> running = Processes.of(servers).keySet();
+        if (!running.isEmpty()) {
+            LocalServer server = running.iterator().next();
             throw LocalServerException.refused("Server `" + server.name()
                     + "` runs, and until it is stopped, its store and its release stay. Run `stretchc lab kill "
                     + server.name() + "` first.");
@@ -397,9 +448,9 @@ public final class Lab implements Closeable {
     }
 
     /**
-     * Cuts the traffic between two groups of servers, in addition to existing cuts.
+     * Partitions two groups of servers from each other, in addition to the existing partitions.
      *
-     * @throws LabFault when the lab has no networks of its own, or a server is in both groups
+     * @throws LocalServerException if the lab has no network namespaces, or a server is in both groups
      */
     public void partition(List<LocalServer> side, List<LocalServer> otherSide) throws LocalServerException {
         Namespaces network = network();
@@ -421,7 +472,7 @@ public final class Lab implements Closeable {
         }
     }
 
-    /** Removes all cuts. Returns how many there were. */
+    /** Removes all partitions, and returns the number of server pairs that were partitioned. */
     public int heal() throws LocalServerException {
         Namespaces network = network();
         for (LocalServer server : state.servers()) {
@@ -442,12 +493,7 @@ public final class Lab implements Closeable {
         return new Namespaces(network, state.distance());
     }
 
-    /**
-     * Gives a server that does not run, and the reserves of its site, another release. Returns the server as it starts from
-     * now on.
-     *
-     * @throws LabFault when it runs
-     */
+    /** Changes the version of a stopped server, and of the standbys in its site. Returns the changed server. */
     public LocalServer change(LocalServer server, ServerVersion version, Path binary) throws LocalServerException {
         checkStopped(List.of(server));
         saveState(state.withServers(state.servers().stream()
@@ -468,9 +514,9 @@ public final class Lab implements Closeable {
     }
 
     /**
-     * Ends all processes of the lab and deletes all its files.
+     * Kills all processes of the lab, and deletes its network and its files.
      *
-     * @return how many processes ran
+     * @return the number of processes that were killed
      */
     public int down() throws LocalServerException {
         int killed = Processes.kill(state.servers()).size();
@@ -498,7 +544,7 @@ public final class Lab implements Closeable {
         }
     }
 
-    /** Returns the servers of the clusters, without reserves. */
+    /** Returns the servers of all clusters, without standbys. */
     public static List<LocalServer> members(LabState state) {
         return state.servers().stream().filter(s -> s.role() == Role.SERVER).toList();
     }
@@ -507,7 +553,7 @@ public final class Lab implements Closeable {
         try {
             lock.close();
         } catch (IOException e) {
-            // the end of the process releases it
+            // The lock is released when the process exits.
         }
     }
 

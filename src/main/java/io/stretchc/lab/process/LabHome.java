@@ -7,6 +7,7 @@ import io.stretchc.platform.system.Directories;
 import io.stretchc.platform.system.OwnerOnly;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,11 +21,7 @@ import java.util.stream.Stream;
  * otherwise {@code ~/.local/state/stretchc/lab}, with one directory per lab.
  */
 public record LabHome(Path labs) {
-    /**
-     * Returns the directory that the environment names.
-     *
-     * @throws LabFault when it names none
-     */
+    /** Finds the directory from the environment, and fails if none of the variables is set. */
     public static LabHome of(Map<String, String> environment) throws LocalServerException {
         return Directories.named(environment, "STRETCHC_STATE", "XDG_STATE_HOME", ".local/state")
                 .map(d -> new LabHome(d.resolve("lab")))
@@ -32,7 +29,6 @@ public record LabHome(Path labs) {
                         "The state of labs has no directory. Set STRETCHC_STATE to a directory, or set HOME."));
     }
 
-    /** Returns the directory of a lab. */
     Path directory(LabName name) {
         return labs.resolve(name.text());
     }
@@ -46,7 +42,6 @@ public record LabHome(Path labs) {
         return directory(name).resolve("topology.yaml");
     }
 
-    /** Returns the lab of this name, if there is one. */
     public Optional<LabState> find(LabName name) throws LocalServerException {
         return stateFile(name).read();
     }
@@ -67,11 +62,13 @@ public record LabHome(Path labs) {
         var all = new ArrayList<LabState>();
         for (LabName name : names()) {
             try {
-                find(name)
-                        .ifPresentOrElse(
-                                all::add,
-                                () -> problems.add("The lab `" + name + "` has a directory but no state. `stretchc lab"
-                                        + " down --lab " + name + "` ends its processes."));
+                Optional<LabState> state = find(name);
+                if (state.isPresent()) {
+                    all.add(state.get());
+                } else {
+                    problems.add("The lab `" + name + "` has a directory but no state. `stretchc lab down --lab " + name
+                            + "` ends its processes.");
+                }
             } catch (LocalServerException e) {
                 problems.add(e.getMessage());
             }
@@ -80,9 +77,9 @@ public record LabHome(Path labs) {
     }
 
     /**
-     * Ends the processes of a lab whose state cannot be read, and deletes its networks and its directory.
+     * Removes a lab whose state cannot be read: kills its processes, and deletes its network and its directory.
      *
-     * @return how many processes ran
+     * @return the number of processes that were killed
      */
     public int clear(LabName name) throws LocalServerException {
         int ended = Processes.killBelow(directory(name));
@@ -114,7 +111,7 @@ public record LabHome(Path labs) {
         }
     }
 
-    /** Makes the directory of a lab, accessible to its owner only. */
+    /** Creates the directory of a lab, accessible only to its owner. */
     void create(LabName name) throws LocalServerException {
         try {
             Path directory = directory(name);
@@ -137,16 +134,16 @@ public record LabHome(Path labs) {
     static void delete(Path directory) throws LocalServerException {
         try {
             AtomicFile.delete(directory);
-        } catch (IOException | java.io.UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw LocalServerException.unreachable(
                     directory + " cannot be deleted completely. Check who owns the files that are left in it.");
         }
     }
 
     /**
-     * Keeps other commands from changing the same lab until the lock is closed.
+     * Keeps other commands from changing a lab until the result is closed.
      *
-     * @throws LabFault when another command holds the lock
+     * @throws LocalServerException if another command holds the lock
      */
     Closeable lock(LabName name) throws LocalServerException {
         create(name);

@@ -10,7 +10,7 @@ public record LabName(@JsonValue String text) implements Comparable<LabName> {
     private static final Pattern INVALID_CHARACTER = Pattern.compile("[^A-Za-z0-9_.-]");
     private static final int MAX_LENGTH = 64;
 
-    /** Reads a name; empty when the text is not a valid name. */
+    /** Parses a name; empty if it is not valid. */
     public static Optional<LabName> parse(String text) {
         return VALID_NAME.matcher(text).matches() ? Optional.of(new LabName(text)) : Optional.empty();
     }
@@ -19,7 +19,7 @@ public record LabName(@JsonValue String text) implements Comparable<LabName> {
     public static LabName ofCluster(String cluster) {
         String name = INVALID_CHARACTER.matcher(cluster).replaceAll("_");
         String bounded = name.substring(0, Math.min(MAX_LENGTH, name.length()));
-        return new LabName(bounded.startsWith(".") ? "_" + bounded.substring(1) : bounded.isEmpty() ? "_" : bounded);
+        return new LabName(bounded.isEmpty() ? "_" : bounded.replaceFirst("^\\.", "_"));
     }
 
     @Override

@@ -16,20 +16,20 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a lab.
+ * Everything that is needed to create a lab, or to change its topology.
  *
- * @param topologyFile the path of the topology, which is remembered
  * @param firstPort the first port to use; null for the ports of the topology
  * @param useNamespaces whether every server gets a network namespace
- * @param distance between its sites; null if all servers are in one place
- * @param binaries the nats-server of each server
+ * @param distance the simulated network between the sites; null for none
+ * @param binaries chooses the nats-server binary of each server
  * @param compiler generates the configurations
- * @param secrets the lab's password and keys, if it is new
+ * @param secrets used only if the lab is new
  */
 public record LabPlan(
         LabName name,
@@ -68,20 +68,23 @@ public record LabPlan(
     }
 
     /**
-     * The lab in full.
+     * The state and the configuration files of a lab.
      *
-     * @param notes how it differs from the topology, one sentence each
+     * @param notes how the lab differs from the topology, one sentence each
      */
     record Compiled(LabState state, List<ConfigFile> files, List<String> notes) {}
 
-    /** Computes the lab for a directory, with its earlier secrets or new ones. */
+    /** Computes a new lab in a directory, or recomputes an existing one from its secrets and its network. */
     Compiled compile(Path directory, String password, String leafKey, @Nullable String network)
             throws LocalServerException {
-        var notes = new ArrayList<>(LabTopology.describeOmissions(topology, network != null));
+        var notes = new ArrayList<>(LabTopology.describeOmissions(topology, networking(network)));
         return compile(directory, password, leafKey, network, chooseLayout(network, notes), notes);
     }
 
-    /** Computes what a lab becomes that changes to this topology: servers that it has keep their places and secrets. */
+    /**
+     * Computes an existing lab after its change to this topology. Its servers keep their endpoints, and it keeps its
+     * secrets.
+     */
     Compiled compileChange(Path directory, LabState existing) throws LocalServerException {
         Layout layout = Layout.afterChange(existing, topology.clusters());
         return compile(
@@ -108,7 +111,7 @@ public record LabPlan(
                     cluster.access().system().orElseThrow(),
                     cluster.access().served()));
             for (ServerModel server : cluster.all().toList()) {
-                servers.add(toLocalServer(cluster, server, directory, network != null));
+                servers.add(toLocalServer(cluster, server, directory, networking(network)));
             }
         }
         String digest = digest(files);
@@ -128,6 +131,7 @@ public record LabPlan(
         return new Compiled(state, files, notes);
     }
 
+    /** Prefers the ports of the topology. If it is written for several hosts and they clash, uses consecutive ports. */
     private Layout chooseLayout(@Nullable String network, List<String> notes) throws LocalServerException {
         List<ClusterModel> clusters = topology.clusters();
         if (network != null) {
@@ -150,7 +154,7 @@ public record LabPlan(
         }
     }
 
-    private LocalServer toLocalServer(ClusterModel cluster, ServerModel server, Path directory, boolean hasNamespace)
+    private LocalServer toLocalServer(ClusterModel cluster, ServerModel server, Path directory, Networking networking)
             throws LocalServerException {
         ServerBinary binary = binaries.apply(server);
         String id = server.role().directory() + "-" + server.name().text();
@@ -171,7 +175,7 @@ public record LabPlan(
                     server.host(),
                     server.ports().client(),
                     List.copyOf(server.ports().byPurpose().values()),
-                    hasNamespace ? Namespaces.namespaceOf(server.host()) : null);
+                    networking == Networking.NAMESPACES ? Namespaces.namespaceOf(server.host()) : null);
         } catch (IOException e) {
             throw LocalServerException.unreachable("The binary " + binary.executable() + " is gone.");
         }
@@ -189,7 +193,7 @@ public record LabPlan(
         return List.copyOf(names);
     }
 
-    private static void collectVariables(Setting setting, java.util.Set<String> names) {
+    private static void collectVariables(Setting setting, Set<String> names) {
         if (setting instanceof Setting.Variable variable) {
             names.add(variable.name());
         } else if (setting instanceof Setting.Many list) {
@@ -197,5 +201,9 @@ public record LabPlan(
         } else if (setting instanceof Setting.Block block) {
             block.entries().forEach(e -> collectVariables(e.value(), names));
         }
+    }
+
+    private static Networking networking(@Nullable String network) {
+        return network == null ? Networking.LOOPBACK : Networking.NAMESPACES;
     }
 }

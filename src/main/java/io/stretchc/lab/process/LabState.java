@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a lab that is stored between commands.
  *
- * @param topology absolute path of the file that it was made from
- * @param digest of all configurations, so that a changed topology is noticed
- * @param password of the lab's users; because of this secret only the owner can read the file
- * @param leafKey public key of leaf nodes that log in with a key
- * @param variables environment variables that the configurations read, in addition to the password
- * @param network the first three numbers of its addresses and the dot, {@code 10.213.0.}; null on the loopback
+ * @param topology the absolute path of the file from which the lab was created
+ * @param digest a hash of all configurations, which detects a changed topology
+ * @param password the password of the lab's users; because of it, only the owner can read the state file
+ * @param leafKey the public nkey of the leaf nodes that authenticate with a key
+ * @param variables the environment variables that the configurations read, besides the password
+ * @param network the first three octets of the lab's addresses, such as {@code 10.213.0.}; null on the loopback
  *     interface
- * @param distance between its sites; null if all servers are in one place
- * @param clusters the backbone first
- * @param servers servers and reserves of all clusters
- * @param cuts pairs of servers, by {@link LocalServer#label}, that cannot reach each other
+ * @param distance the simulated network between the sites; null for none
+ * @param clusters all clusters, the backbone first
+ * @param servers the servers and standbys of all clusters
+ * @param cuts the pairs of servers, by {@link LocalServer#label}, that are partitioned from each other
  */
 public record LabState(
         @JsonProperty("name") LabName name,
@@ -34,9 +34,9 @@ public record LabState(
         @JsonProperty("servers") List<LocalServer> servers,
         @JsonProperty("cuts") List<List<String>> cuts) {
     /**
-     * The users of a cluster.
+     * The accounts of a cluster, in each of which the lab has a user.
      *
-     * @param user the prefix of the lab's user names in every account
+     * @param user the prefix of the lab's user names
      * @param system the system account
      * @param accounts the other accounts
      */
@@ -52,8 +52,8 @@ public record LabState(
     }
 
     /**
-     * Returns the words before a command that make it a client in every site: it reaches each server from beside it. None are
-     * needed without a distance.
+     * Returns the prefix that runs a command in the client namespace, from which every server is reached without delay.
+     * Empty if the lab has no distance.
      */
     public List<String> clientCommandPrefix() {
         return network == null || distance == null
@@ -71,7 +71,6 @@ public record LabState(
         return clusters.get(0);
     }
 
-    /** Returns the same lab with other cuts. */
     LabState withPartitions(List<List<String>> newPartitions) {
         return new LabState(
                 name,
@@ -87,7 +86,6 @@ public record LabState(
                 newPartitions);
     }
 
-    /** Returns the same lab with servers that run other releases. */
     LabState withServers(List<LocalServer> newServers) {
         return new LabState(
                 name, topology, digest, password, leafKey, variables, network, distance, clusters, newServers, cuts);

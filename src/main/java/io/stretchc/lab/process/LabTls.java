@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The TLS that a lab keeps: that of routes, if the certificates are on this machine and valid for the lab's addresses.
+ * Decides which TLS settings a lab keeps: only those of routes, and only if their certificates are on this machine and
+ * valid for the lab's addresses.
  */
 final class LabTls {
     private static final int MAX_CERTIFICATE_BYTES = 1024 * 1024;
 
     private LabTls() {}
 
-    /** Returns the TLS that a lab keeps for servers with these addresses. */
     static Tls retained(Tls tls, List<ServerModel> servers, Function<ServerModel, String> address) {
         TlsBlock routes = tls.of("cluster");
         boolean kept = routes != null
@@ -33,7 +33,7 @@ final class LabTls {
         try {
             Path path = InputFile.path(file);
             if (!path.isAbsolute()) {
-                return false; // relative to where the real server runs
+                return false; // The path is relative to the working directory of the real server.
             }
             var certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(InputFile.read(path, MAX_CERTIFICATE_BYTES)));

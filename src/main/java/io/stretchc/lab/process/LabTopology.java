@@ -29,19 +29,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topology as its lab runs it. Everything that a recovery depends on stays: names, tags, domains, accounts, limits,
- * and which servers have routes to each other. Whatever reaches out of this machine, or needs something that is not
- * on it, is replaced:
+ * Adapts a topology to run as a lab. Everything that a recovery depends on is kept: names, tags, domains, accounts,
+ * limits and routes. Whatever reaches beyond this machine, or needs something that is not on it, is replaced or omitted:
  *
  * <ul>
- * <li>every server listens on an address of this machine only, and keeps its store in the lab;
- * <li>every account gets a user of the lab, and the lab's password replaces every password that is not a hash; it is
- * in no file except the lab's state;
- * <li>TLS is left out, except for routes whose certificate is on this machine and valid for the lab's addresses;
- * <li>gateways are left out, unless they lead to this machine without TLS, as to the cluster of another lab;
- * <li>an operator with resolver, log and process files are left out;
- * <li>MQTT, a login of routes, an authorization callout and leaf connections to clusters of others are left out;
- * <li>leaf nodes that log in with a key or a creds file log in with a key of the lab.
+ *   <li>Every server listens only on an address of this machine, and keeps its store in the lab's directory.
+ *   <li>Every account gets a lab user. The lab's password replaces every password that is not a hash, and is written to
+ *       no file except the lab's state.
+ *   <li>TLS is omitted, except for routes whose certificates are on this machine and valid for the lab's addresses.
+ *   <li>Gateways are omitted, unless they lead to this machine without TLS, as to the cluster of another lab.
+ *   <li>The operator and its resolver, log files and process id files are omitted.
+ *   <li>MQTT, route authorization, auth callouts and leaf connections to external clusters are omitted.
+ *   <li>Leaf nodes that authenticate with an nkey or a creds file use an nkey of the lab.
  * </ul>
  */
 record LabTopology(Layout layout, Path stores, String leafKey) {
@@ -56,7 +55,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
             include log_file logfile pid_file pidfile ports_file_dir syslog remote_syslog prof_port http http_port https
             https_port monitor_port client_advertise""".split("\\s+"));
 
-    /** Extra settings that need something that the lab does not have, and the reason. */
+    /** The extra settings that cannot work in a lab, each with the note that explains it. */
     private static final Map<String, String> UNSUPPORTED_SETTINGS = new TreeMap<>(Map.of(
             "mqtt", "MQTT is left out: all servers run on one machine, and would listen on the same port.",
             "authorization", "`authorization` is left out: the lab has logins of its own."));
@@ -75,24 +74,20 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
         return new LabTopology(layout, stores, leafKey).adaptTopology(topology);
     }
 
-    /**
-     * Returns what a lab leaves out of a topology, one sentence each.
-     *
-     * @param useNamespaces whether each of its servers has a network of its own
-     */
-    static List<String> describeOmissions(ResolvedTopology topology, boolean useNamespaces) {
+    /** Describes what the lab of a topology omits, one sentence each. */
+    static List<String> describeOmissions(ResolvedTopology topology, Networking networking) {
+        boolean useNamespaces = networking == Networking.NAMESPACES;
         var notes = new ArrayList<String>();
         List<ClusterModel> clusters = topology.clusters();
         if (clusters.stream()
                 .anyMatch(c -> !c.tls().equals(LabTls.retained(c.tls(), c.servers(), s -> Layout.LOOPBACK)))) {
             notes.add("TLS is left out, except for routes whose certificates are here and valid for 127.0.0.1.");
         }
-        if (clusters.stream().anyMatch(c -> c.gateway() != null && (useNamespaces || localGateway(c) == null))) {
-            notes.add("Gateways are left out: "
-                    + (useNamespaces
-                            ? "they do not lead out of `--netns`."
-                            : "only those without"
-                                    + " TLS to addresses of this machine, as to another lab, are part of a lab."));
+        if (useNamespaces && clusters.stream().anyMatch(c -> c.gateway() != null)) {
+            notes.add("Gateways are left out: they do not lead out of `--netns`.");
+        } else if (clusters.stream().anyMatch(c -> c.gateway() != null && localGateway(c) == null)) {
+            notes.add("Gateways are left out: only those without TLS to addresses of this machine, as to another lab,"
+                    + " are part of a lab.");
         }
         if (clusters.stream().anyMatch(c -> c.access().operator() != null)) {
             notes.add("The operator and its resolver are left out: the accounts with streams log in with a password.");
@@ -117,28 +112,34 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
 
     private static Setting.Block retainedSettings(Setting.Block extra) {
         var kept = new Setting.Block(extra.entries().stream()
-                .filter(n -> !OMITTED_SETTINGS.contains(n.name().toLowerCase(Locale.ROOT)))
-                .filter(n -> !UNSUPPORTED_SETTINGS.containsKey(n.name().toLowerCase(Locale.ROOT)))
+                .filter(setting -> !OMITTED_SETTINGS.contains(setting.name().toLowerCase(Locale.ROOT)))
+                .filter(setting ->
+                        !UNSUPPORTED_SETTINGS.containsKey(setting.name().toLowerCase(Locale.ROOT)))
                 .toList());
-        Setting.Block withoutAuthorization =
-                withoutSetting(withoutSetting(kept, "cluster", "authorization"), "gateway", "authorization");
-        Setting.Block withoutRemotes =
-                withoutSetting(withoutSetting(withoutAuthorization, "cluster", "port"), "leafnodes", "remotes");
-        return Stream.of("cluster", "gateway", "leafnodes", "mqtt", "websocket")
-                .reduce(withoutRemotes, (settings, block) -> withoutSetting(settings, block, "host"), (a, b) -> b);
+        kept = withoutSetting(kept, "cluster", "authorization");
+        kept = withoutSetting(kept, "gateway", "authorization");
+        kept = withoutSetting(kept, "cluster", "port");
+        kept = withoutSetting(kept, "leafnodes", "remotes");
+        for (String listener : List.of("cluster", "gateway", "leafnodes", "mqtt", "websocket")) {
+            kept = withoutSetting(kept, listener, "host");
+        }
+        return kept;
     }
 
-    /** The settings without one of those in a block. */
-    private static Setting.Block withoutSetting(Setting.Block settings, String block, String name) {
-        return new Setting.Block(settings.entries().stream()
-                .map(n -> n.name().equalsIgnoreCase(block) && n.value() instanceof Setting.Block inner
-                        ? new Setting.Named(
-                                n.name(),
-                                new Setting.Block(inner.entries().stream()
-                                        .filter(i -> !i.name().equalsIgnoreCase(name))
-                                        .toList()))
-                        : n)
-                .toList());
+    /** Removes the setting {@code blockName.name}. */
+    private static Setting.Block withoutSetting(Setting.Block settings, String blockName, String name) {
+        var entries = new ArrayList<Setting.Named>();
+        for (Setting.Named entry : settings.entries()) {
+            if (entry.name().equalsIgnoreCase(blockName) && entry.value() instanceof Setting.Block block) {
+                List<Setting.Named> remaining = block.entries().stream()
+                        .filter(inner -> !inner.name().equalsIgnoreCase(name))
+                        .toList();
+                entries.add(new Setting.Named(entry.name(), new Setting.Block(remaining)));
+            } else {
+                entries.add(entry);
+            }
+        }
+        return new Setting.Block(entries);
     }
 
     /** Returns a prefix for the lab's user names that no user of the cluster's topology has. */
@@ -160,22 +161,18 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
         var addresses = new LinkedHashMap<HostPort, HostPort>();
         topology.clusters().forEach(c -> c.all().forEach(s -> mapAddresses(addresses, c, s)));
         List<ClusterModel> leafs = topology.leafClusters().stream()
-                .map(leaf -> adaptCluster(leaf, topology, addresses, false))
+                .map(leaf -> adaptCluster(leaf, topology, addresses))
                 .toList();
-        boolean needsLeafUser = topology.leafClusters().stream()
-                .flatMap(c -> c.remotes().stream())
-                .anyMatch(LabTopology::authenticatesWithKey);
+
         return new ResolvedTopology(
-                topology.source(),
-                adaptCluster(topology.backbone(), topology, addresses, needsLeafUser),
-                leafs,
-                topology.doubts());
+                topology.source(), adaptCluster(topology.backbone(), topology, addresses), leafs, topology.doubts());
     }
 
+    /** Records the lab address of each declared address of a server. */
     private void mapAddresses(Map<HostPort, HostPort> addresses, ClusterModel cluster, ServerModel server) {
-        Layout.Endpoint endpoint = layout.of(cluster, server);
+        Layout.Endpoint endpoint = layout.endpointOf(cluster, server);
         var labPorts = endpoint.ports().byPurpose();
-        // servers come first; a replacement has the address of the server that it replaces
+        // Servers come before standbys, and a replacement has the address of the server that it replaces.
         server.ports()
                 .byPurpose()
                 .forEach((purpose, port) -> addresses.putIfAbsent(
@@ -184,7 +181,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
     }
 
     private ClusterModel adaptCluster(
-            ClusterModel cluster, ResolvedTopology topology, Map<HostPort, HostPort> addresses, boolean needsLeafUser) {
+            ClusterModel cluster, ResolvedTopology topology, Map<HostPort, HostPort> addresses) {
         List<ServerModel> servers =
                 cluster.servers().stream().map(s -> adaptServer(cluster, s)).toList();
         List<ServerModel> standbys =
@@ -214,10 +211,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 servers,
                 standbys,
                 routes,
-                adaptAccess(
-                        cluster,
-                        cluster.equals(topology.backbone()) ? topology.source().streams() : List.of(),
-                        needsLeafUser),
+                adaptAccess(cluster, topology),
                 cluster.leafAccount(),
                 servers.stream().allMatch(s -> s.host().equals(Layout.LOOPBACK)) ? localGateway(cluster) : null,
                 LabTls.retained(cluster.tls(), servers, ServerModel::host),
@@ -225,17 +219,25 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 cluster.path());
     }
 
-    /** Returns the gateways that lead to this machine only, and need no certificates. */
+    /** Returns the gateways of a cluster if all lead to this machine without TLS; otherwise null. */
     static @Nullable GatewaySpec localGateway(ClusterModel cluster) {
         GatewaySpec gateway = cluster.gateway();
-        return gateway != null
-                        && cluster.tls().of("gateway") == null
-                        && gateway.clusters().stream()
-                                .allMatch(o -> o.tls() == null
-                                        && o.hosts().stream()
-                                                .allMatch(h -> HostPort.loopback(h.substring(0, h.lastIndexOf(':')))))
-                ? gateway
-                : null;
+        if (gateway == null || cluster.tls().of("gateway") != null) {
+            return null;
+        }
+        return gateway.clusters().stream().allMatch(LabTopology::isLocalWithoutTls) ? gateway : null;
+    }
+
+    private static boolean isLocalWithoutTls(GatewaySpec.Remote remote) {
+        return remote.tls() == null
+                && remote.hosts().stream()
+                        .allMatch(address -> HostPort.loopback(address.substring(0, address.lastIndexOf(':'))));
+    }
+
+    private static boolean hasLeafWithKey(ResolvedTopology topology) {
+        return topology.leafClusters().stream()
+                .flatMap(leaf -> leaf.remotes().stream())
+                .anyMatch(LabTopology::authenticatesWithKey);
     }
 
     private static boolean authenticatesWithKey(ClusterModel.LeafRemote remote) {
@@ -243,7 +245,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
     }
 
     private ServerModel adaptServer(ClusterModel cluster, ServerModel server) {
-        Layout.Endpoint endpoint = layout.of(cluster, server);
+        Layout.Endpoint endpoint = layout.endpointOf(cluster, server);
         return new ServerModel(
                 server.name(),
                 server.role(),
@@ -269,7 +271,13 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 server.doubtful());
     }
 
-    private Access adaptAccess(ClusterModel cluster, List<StreamSpec> streams, boolean needsLeafUser) {
+    /**
+     * Adds a lab user to every account, and creates the accounts that streams and leaf nodes need, and a system
+     * account.
+     */
+    private Access adaptAccess(ClusterModel cluster, ResolvedTopology topology) {
+        boolean isBackbone = cluster.equals(topology.backbone());
+        List<StreamSpec> streams = isBackbone ? topology.source().streams() : List.of();
         String prefix = userPrefix(cluster.access());
         var accounts = new ArrayList<AccountSpec>();
         for (AccountSpec a : cluster.access().accounts()) {
@@ -292,13 +300,13 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
             var system = new AccountName(taken ? "SYS_LAB" : "SYS");
             accounts.add(new AccountSpec(system, true, List.of(labUser(prefix, system))));
         }
-        if (needsLeafUser) {
+        if (isBackbone && hasLeafWithKey(topology)) {
             addLeafUser(accounts, cluster.leafAccount());
         }
         return new Access(accounts, List.of(), null, cluster.access().noAuthUser());
     }
 
-    /** Lets leaf nodes join the account that the topology names, otherwise the first one. */
+    /** Adds the user for leaf nodes to the account that the topology names, or else to the first non-system account. */
     private void addLeafUser(List<AccountSpec> accounts, @Nullable AccountName leafAccount) {
         for (int i = 0; i < accounts.size(); i++) {
             AccountSpec account = accounts.get(i);

@@ -8,6 +8,7 @@ import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.Ports;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +16,15 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The addresses and ports of a lab's servers on this machine, one for each configuration. */
+/**
+ * Assigns an address and ports on this machine to each server of a lab.
+ *
+ * @param endpoints by the relative path of the server's configuration, because a stand-in has the name of another server
+ */
 record Layout(Map<String, Endpoint> endpoints) {
-    /** The address of all servers, unless each has a network of its own. */
+    /** The address of all servers, unless each has a network namespace. */
     static final String LOOPBACK = "127.0.0.1";
 
     private static final int MAX_PORT = 65_535;
@@ -30,7 +33,7 @@ record Layout(Map<String, Endpoint> endpoints) {
     /**
      * Where one server listens.
      *
-     * @param store where it keeps its data; null for the usual directory
+     * @param store the store that the server has already; null for the default directory
      */
     record Endpoint(String host, Ports ports, @Nullable Path store) {
         Endpoint(String host, Ports ports) {
@@ -38,42 +41,54 @@ record Layout(Map<String, Endpoint> endpoints) {
         }
     }
 
-    Endpoint of(ClusterModel cluster, ServerModel server) {
+    private interface EndpointChooser {
+        Endpoint choose(String configurationPath, ServerModel server);
+    }
+
+    Endpoint endpointOf(ClusterModel cluster, ServerModel server) {
         return Objects.requireNonNull(endpoints.get(configurationPath(cluster, server)));
     }
 
-    /** Chooses a place for each server; the text is its configuration. A replacement has the ports of the server that it replaces. */
-    private static Layout of(List<ClusterModel> clusters, BiFunction<String, ServerModel, Endpoint> choice) {
+    /** A replacement that shares the ports of a server in the topology also shares them in the lab. */
+    private static Layout assign(List<ClusterModel> clusters, EndpointChooser chooser) {
         var endpoints = new LinkedHashMap<String, Endpoint>();
+        var layout = new Layout(endpoints);
         for (ClusterModel cluster : clusters) {
-            cluster.all()
-                    .forEach(s -> endpoints.put(
-                            configurationPath(cluster, s), choice.apply(configurationPath(cluster, s), s)));
+            for (ServerModel server : cluster.all().toList()) {
+                String path = configurationPath(cluster, server);
+                endpoints.put(path, chooser.choose(path, server));
+            }
             for (ServerModel replacement : cluster.reserves(Role.REPLACEMENT)) {
-                cluster.servers().stream()
-                        .filter(s ->
-                                s.host().equals(replacement.host()) && s.ports().equals(replacement.ports()))
-                        .forEach(s -> endpoints.computeIfPresent(
-                                configurationPath(cluster, replacement),
-                                (k, endpoint) -> new Endpoint(
-                                        endpoint.host(),
-                                        Objects.requireNonNull(endpoints.get(configurationPath(cluster, s)))
-                                                .ports(),
-                                        endpoint.store())));
+                for (ServerModel server : cluster.servers()) {
+                    if (server.host().equals(replacement.host())
+                            && server.ports().equals(replacement.ports())) {
+                        Endpoint own = layout.endpointOf(cluster, replacement);
+                        Ports shared = layout.endpointOf(cluster, server).ports();
+                        endpoints.put(
+                                configurationPath(cluster, replacement), new Endpoint(own.host(), shared, own.store()));
+                    }
+                }
             }
         }
-        return new Layout(endpoints);
+        return layout;
     }
 
-    /** Returns the ports of the topology on the loopback interface. */
+    /** Uses the ports of the topology, on the loopback interface. */
     static Layout withDeclaredPorts(List<ClusterModel> clusters) throws LocalServerException {
-        var taken = new TreeMap<Integer, String>();
-        for (ServerModel server : clusters.stream().flatMap(ClusterModel::all).toList()) {
-            // a replacement has the ports of the server that it replaces
-            boolean hasOwnPorts = server.role() == Role.SERVER || server.role() == Role.ARBITER;
-            for (int port :
-                    hasOwnPorts ? new TreeSet<>(server.ports().byPurpose().values()) : new TreeSet<Integer>()) {
-                String other = taken.put(port, server.name().text());
+        checkPortsDistinct(clusters);
+        return assign(clusters, (path, server) -> new Endpoint(LOOPBACK, server.ports()));
+    }
+
+    /** Replacements and stand-ins are exempt, because they run only in the place of another server. */
+    private static void checkPortsDistinct(List<ClusterModel> clusters) throws LocalServerException {
+        List<ServerModel> servers = clusters.stream()
+                .flatMap(ClusterModel::all)
+                .filter(server -> server.role() == Role.SERVER || server.role() == Role.ARBITER)
+                .toList();
+        var serverByPort = new TreeMap<Integer, String>();
+        for (ServerModel server : servers) {
+            for (int port : new TreeSet<>(server.ports().byPurpose().values())) {
+                String other = serverByPort.put(port, server.name().text());
                 if (other != null) {
                     throw LocalServerException.invalid(
                             "Servers `" + other + "` and `" + server.name() + "` both have port " + port
@@ -82,82 +97,117 @@ record Layout(Map<String, Endpoint> endpoints) {
                 }
             }
         }
-        return of(clusters, (file, server) -> new Endpoint(LOOPBACK, server.ports()));
     }
 
-    /** Returns ports counted up from a first one, on the loopback interface. */
+    /** Uses consecutive ports, on the loopback interface. */
     static Layout withPortsFrom(int firstPort, List<ClusterModel> clusters) throws LocalServerException {
-        var next = new AtomicInteger(firstPort);
-        Layout layout = of(
+        var nextPort = new AtomicInteger(firstPort);
+        Layout layout = assign(
                 clusters,
-                (file, server) -> new Endpoint(LOOPBACK, server.ports().with(p -> next.getAndIncrement())));
-        checkPortRange(firstPort, next.get());
+                (path, server) -> new Endpoint(LOOPBACK, server.ports().with(port -> nextPort.getAndIncrement())));
+        checkPortRange(firstPort, nextPort.get());
+        return layout;
+    }
+
+    /** Gives each server its own address in a /24 network, with the ports of the topology. */
+    static Layout withNamespaces(String network, List<ClusterModel> clusters) throws LocalServerException {
+        var hosts = new AtomicInteger();
+        Layout layout =
+                assign(clusters, (path, server) -> new Endpoint(network + hosts.incrementAndGet(), server.ports()));
+        if (hosts.get() > MAX_HOSTS) {
+            throw LocalServerException.invalid(hosts + " servers do not fit into one network of " + MAX_HOSTS + ".");
+        }
         return layout;
     }
 
     /**
-     * Returns the places of a lab that changes: its servers stay where they are, and new ones get free places of the same kind. A
-     * lab that uses the ports of its topology goes on to do so, also where they change.
+     * Lays out the new topology of an existing lab. Its servers keep their endpoints, and new ones get free endpoints. A
+     * lab that uses the ports of its topology continues to do so, even where they change.
      */
     static Layout afterChange(LabState lab, List<ClusterModel> clusters) throws LocalServerException {
-        var existing = new TreeMap<String, LocalServer>();
-        int highestPort = 0;
-        int highestHost = 0;
-        for (LocalServer s : lab.servers()) {
-            Path file = s.configuration();
-            existing.put(
-                    file.subpath(file.getNameCount() - 3, file.getNameCount()).toString(), s);
-            highestPort = Math.max(
-                    highestPort, s.ports().stream().max(Integer::compare).orElse(0));
-            highestHost = Math.max(
-                    highestHost, Integer.parseInt(s.host().substring(s.host().lastIndexOf('.') + 1)));
-        }
-        boolean usesDeclaredPorts = lab.network() != null
-                || clusters.stream()
-                        .anyMatch(c -> c.servers().stream().anyMatch(s -> {
-                            LocalServer old = existing.get(configurationPath(c, s));
-                            return old != null
-                                    && old.ports()
-                                            .equals(List.copyOf(
-                                                    s.ports().byPurpose().values()));
-                        }));
-        var next = new AtomicInteger(highestPort + 1);
-        var host = new AtomicInteger(highestHost);
-        Layout layout = of(clusters, (file, server) -> {
-            LocalServer replacement = existing.get(replacementFileOf(file));
-            LocalServer old =
-                    existing.getOrDefault(file, replacement); // which is declared as an ordinary server by now
-            IntSupplier from = old != null
-                            && old.ports().size() == server.ports().byPurpose().size()
-                    ? old.ports().iterator()::next
-                    : next::getAndIncrement;
-            Ports ports = usesDeclaredPorts ? server.ports() : server.ports().with(p -> from.getAsInt());
-            return new Endpoint(
-                    lab.network() == null
-                            ? LOOPBACK
-                            : old != null ? old.host() : lab.network() + host.incrementAndGet(),
-                    ports,
-                    old == null ? null : old.store());
-        });
-        checkPortRange(highestPort + 1, next.get());
+        var chooser = new ChangeChooser(lab, clusters);
+        int firstFreePort = chooser.nextPort;
+        Layout layout = assign(clusters, chooser);
+        checkPortRange(firstFreePort, chooser.nextPort);
         return layout;
     }
 
-    private static void checkPortRange(int firstPort, int next) throws LocalServerException {
-        if (next > MAX_PORT) {
+    /** Chooses the endpoints for {@link #afterChange}. */
+    private static final class ChangeChooser implements EndpointChooser {
+        /** The path of a configuration is {@code CLUSTER/ROLE/SERVER.conf}. */
+        private static final int PATH_DEPTH = 3;
+
+        private final Map<String, LocalServer> existing = new TreeMap<>();
+        private final @Nullable String network;
+        private final boolean usesDeclaredPorts;
+        private int nextPort = 1;
+        private int highestHost;
+
+        ChangeChooser(LabState lab, List<ClusterModel> clusters) {
+            for (LocalServer server : lab.servers()) {
+                Path file = server.configuration();
+                existing.put(
+                        file.subpath(file.getNameCount() - PATH_DEPTH, file.getNameCount())
+                                .toString(),
+                        server);
+                for (int port : server.ports()) {
+                    nextPort = Math.max(nextPort, port + 1);
+                }
+                String lastOctet = server.host().substring(server.host().lastIndexOf('.') + 1);
+                highestHost = Math.max(highestHost, Integer.parseInt(lastOctet));
+            }
+            network = lab.network();
+            usesDeclaredPorts = network != null
+                    || clusters.stream().anyMatch(cluster -> hasServerOnDeclaredPorts(cluster, existing));
+        }
+
+        private static boolean hasServerOnDeclaredPorts(ClusterModel cluster, Map<String, LocalServer> existing) {
+            return cluster.servers().stream().anyMatch(server -> {
+                LocalServer old = existing.get(configurationPath(cluster, server));
+                return old != null
+                        && old.ports()
+                                .equals(List.copyOf(server.ports().byPurpose().values()));
+            });
+        }
+
+        @Override
+        public Endpoint choose(String configurationPath, ServerModel server) {
+            LocalServer old = existing.get(configurationPath);
+            if (old == null) {
+                // The topology may now declare a former replacement as an ordinary server.
+                old = existing.get(replacementFileOf(configurationPath));
+            }
+            return new Endpoint(chooseHost(old), choosePorts(server, old), old == null ? null : old.store());
+        }
+
+        private String chooseHost(@Nullable LocalServer old) {
+            if (network == null) {
+                return LOOPBACK;
+            }
+            if (old != null) {
+                return old.host();
+            }
+            highestHost++;
+            return network + highestHost;
+        }
+
+        private Ports choosePorts(ServerModel server, @Nullable LocalServer old) {
+            if (usesDeclaredPorts) {
+                return server.ports();
+            }
+            if (old != null && old.ports().size() == server.ports().byPurpose().size()) {
+                Iterator<Integer> oldPorts = old.ports().iterator();
+                return server.ports().with(port -> oldPorts.next());
+            }
+            return server.ports().with(port -> nextPort++);
+        }
+    }
+
+    private static void checkPortRange(int firstPort, int nextFreePort) throws LocalServerException {
+        if (nextFreePort > MAX_PORT) {
             throw LocalServerException.invalid("From port " + firstPort
                     + " up there are not enough ports for all servers. Begin with a lower port.");
         }
-    }
-
-    /** Returns an address for each server in a network of 256 addresses, with the ports of the topology. */
-    static Layout withNamespaces(String network, List<ClusterModel> clusters) throws LocalServerException {
-        var next = new AtomicInteger();
-        Layout layout = of(clusters, (file, server) -> new Endpoint(network + next.incrementAndGet(), server.ports()));
-        if (next.get() > MAX_HOSTS) {
-            throw LocalServerException.invalid(next + " servers do not fit into one network of " + MAX_HOSTS + ".");
-        }
-        return layout;
     }
 
     /** Returns whether the topology itself puts all servers on the loopback interface. */
@@ -168,7 +218,7 @@ record Layout(Map<String, Endpoint> endpoints) {
                 .allMatch(HostPort::loopback);
     }
 
-    /** The file that a server had while it was a replacement. */
+    /** Returns the path that the configuration of a server had while the server was a replacement. */
     static String replacementFileOf(String file) {
         return file.replace("/" + Role.SERVER.directory() + "/", "/" + Role.REPLACEMENT.directory() + "/");
     }

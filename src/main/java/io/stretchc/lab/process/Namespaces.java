@@ -16,15 +16,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The networks of a lab: a network namespace for each server, all connected to one bridge. So the traffic between any
- * two servers can be cut while an observer outside still reaches both. Needs Linux and the right to administer
- * networks.
+ * The network of a lab: a network namespace for each server, all connected to one bridge. Any two servers can be
+ * partitioned while an observer outside still reaches both. Needs Linux and the right to administer networks.
  *
- * <p>A cut is a blackhole route on both sides: packets vanish, as in a real partition, and no connection is closed.
+ * <p>A partition is a blackhole route on both sides: packets vanish, and no connection is closed.
  *
- * <p>In a lab with a distance each site has a bridge of its own, and a {@link WanLink} leads from each to each other one.
- * Commands are beside the site of the first server. One more namespace is for clients: it is connected to every site,
- * and reaches each server directly.
+ * <p>If the lab has a distance, each site has its own bridge, and a {@link WanLink} connects each pair of sites.
+ * Commands on the host are attached to the site of the first server. One more namespace is for clients: it is attached
+ * to every site, and so reaches each server without delay.
+ *
+ * <p>Interface names consist of the main bridge's name and a letter: {@code s} for the bridge of a site, {@code w} for
+ * a WAN link, {@code v} for a server, {@code c} for the clients, and {@code o} and {@code p} for the host.
  */
 final class Namespaces {
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
@@ -36,10 +38,10 @@ final class Namespaces {
     private final @Nullable Distance distance;
 
     /**
-     * Creates the network of a lab.
+     * Describes a network, without creating anything.
      *
-     * @param network the first three numbers of its addresses and the dot
-     * @param distance between its sites; null if all servers are in one place
+     * @param network the first three octets of its addresses with a trailing dot, such as {@code 10.213.0.}
+     * @param distance the simulated network between the sites; null for none
      */
     Namespaces(String network, @Nullable Distance distance) {
         this.network = network;
@@ -52,7 +54,9 @@ final class Namespaces {
         return "10.213." + number + ".";
     }
 
-    /** Takes the network for the lab of this directory. Returns whether it was free: only one of several labs gets it. */
+    /**
+     * Claims the network for the lab in a directory, and returns whether it was free. Creating the bridge is atomic.
+     */
     boolean tryClaim(Path directory) throws LocalServerException {
         if (hasLink(bridge)) {
             return false;
@@ -71,7 +75,10 @@ final class Namespaces {
         return true;
     }
 
-    /** Returns the network that the lab of a directory made, also when its state is lost. */
+    /**
+     * Finds the network of the lab in a directory by the alias of its bridge, which works even if the lab's state is
+     * lost.
+     */
     static Optional<Namespaces> findOwnedBy(Path directory) throws LocalServerException {
         String alias = "alias " + ownerAlias(directory);
         return run("ip -o link")
@@ -99,15 +106,15 @@ final class Namespaces {
 
     /** Creates the missing parts of the network, for the lab of this directory. */
     void up(List<LocalServer> servers, Path directory) throws LocalServerException {
-        tryClaim(directory); // unless the lab has it already
+        tryClaim(directory); // The lab may own the network already.
         var sites = new TreeSet<String>();
         servers.forEach(s -> sites.add(s.place()));
         if (distance != null) {
             connectSites(sites, distance);
             if (!hasLink(bridge + "o")) {
                 runOrFail("ip link add %s type veth peer name %s", bridge + "o", bridge + "p");
-                plug(bridge + "o", bridge, false);
-                plug(bridge + "p", siteBridge(servers.get(0).place()), false);
+                attach(bridge + "o", bridge);
+                attach(bridge + "p", siteBridge(servers.get(0).place()));
             }
         }
         List<String> existingNamespaces = listNamespaces();
@@ -122,7 +129,7 @@ final class Namespaces {
         }
     }
 
-    /** Gives each site a bridge, and each two sites a cable. */
+    /** Creates a bridge for each site, and a WAN link for each pair of sites. */
     private void connectSites(SortedSet<String> sites, Distance profile) throws LocalServerException {
         for (String site : sites) {
             if (!hasLink(siteBridge(site))) {
@@ -140,7 +147,7 @@ final class Namespaces {
         String hostLink = bridge + "v" + server.host().substring(network.length());
         runOrFail("ip netns add %s", namespace);
         runOrFail("ip link add %s type veth peer name eth0 netns %s", hostLink, namespace);
-        plug(hostLink, distance == null ? bridge : siteBridge(server.place()), false);
+        attach(hostLink, distance == null ? bridge : siteBridge(server.place()));
         runOrFail("ip -n %s addr add %s/24 dev eth0", namespace, server.host());
         runOrFail("ip -n %s link set lo up", namespace);
         runOrFail("ip -n %s link set eth0 up", namespace);
@@ -158,7 +165,7 @@ final class Namespaces {
             String hostLink = bridge + "c" + shortHash(site);
             if (!hasLink(hostLink)) {
                 runOrFail("ip link add %s type veth peer name %s netns %s", hostLink, shortHash(site), namespace);
-                plug(hostLink, siteBridge(site), true);
+                attachIsolated(hostLink, siteBridge(site));
                 runOrFail("ip -n %s addr add %s/32 dev %s", namespace, clientAddress, shortHash(site));
                 runOrFail("ip -n %s link set %s up", namespace, shortHash(site));
             }
@@ -174,39 +181,39 @@ final class Namespaces {
         return bridge + "s" + shortHash(site);
     }
 
-    /** A short name: that of a network interface has at most 15 characters. */
+    /** Shortens a name, because that of a network interface has at most 15 characters. */
     private static String shortHash(String text) {
         return Sha256.hex(text).substring(0, HASH_LENGTH);
     }
 
-    /**
-     * Connects a network interface to a bridge.
-     *
-     * @param alone whether it reaches only interfaces that are not alone: packets from one site do not go on to a third
-     */
-    static void plug(String link, String bridge, boolean alone) throws LocalServerException {
+    /** Attaches a network interface to a bridge. */
+    private static void attach(String link, String bridge) throws LocalServerException {
         runOrFail("ip link set %s master %s", link, bridge);
-        if (alone) {
-            runOrFail("ip link set %s type bridge_slave isolated on", link);
-        }
         runOrFail("ip link set %s up", link);
     }
 
-    /** Cuts the traffic between two addresses, in both directions. */
+    /** Attaches an interface that cannot reach other isolated ones, so that no site forwards packets between two others. */
+    static void attachIsolated(String link, String bridge) throws LocalServerException {
+        runOrFail("ip link set %s master %s", link, bridge);
+        runOrFail("ip link set %s type bridge_slave isolated on", link);
+        runOrFail("ip link set %s up", link);
+    }
+
+    /** Drops the traffic between two addresses, in both directions. */
     void cut(String one, String other) throws LocalServerException {
         runOrFail("ip -n %s route replace blackhole %s/32", namespaceOf(one), other);
         runOrFail("ip -n %s route replace blackhole %s/32", namespaceOf(other), one);
     }
 
-    /** Removes all cuts at an address. */
+    /** Removes all blackhole routes of the server at an address. */
     void heal(String host) throws LocalServerException {
         run("ip -n %s route flush type blackhole", namespaceOf(host));
     }
 
-    /** Removes the network and ends every process in it. Parts that are gone already are not an error. */
+    /** Removes the network and kills every process in it. Missing parts are not an error. */
     void down() throws LocalServerException {
         WanLink.killVdeProcesses(bridge + "w");
-        // a namespace removes its links later, and their names stay taken until then
+        // Deleting a namespace removes its links asynchronously, and their names would stay taken until then.
         Pattern ownLinks = Pattern.compile(bridge + "\\D.*");
         for (String line : run("ip -o link").out().lines().toList()) {
             if (ownLinks.matcher(parseLinkName(line)).matches()) {
@@ -224,10 +231,10 @@ final class Namespaces {
                 run("ip netns del %s", namespace);
             }
         }
-        run("ip link del %s", bridge); // last, since another lab takes the network then
+        run("ip link del %s", bridge); // Last, because this frees the network for another lab.
     }
 
-    /** The name in a line of {@code ip -o link}, such as {@code 7: stc0v1@if2: <BROADCAST>}. */
+    /** Extracts the name from a line of {@code ip -o link}, such as {@code 7: stc0v1@if2: <BROADCAST>}. */
     private static String parseLinkName(String line) {
         return line.split(": ", 3)[1].split("@", 2)[0];
     }
@@ -252,7 +259,7 @@ final class Namespaces {
         }
     }
 
-    /** Runs a command with a value in each place {@code %s} of its words. */
+    /** Runs a command template. It is split at its own spaces only, so a value with spaces stays one argument. */
     static ProcessResult run(String command, Object... values) {
         return ProcessRunner.run(
                 COMMAND_TIMEOUT, command.replace(' ', '\n').formatted(values).split("\n", -1));

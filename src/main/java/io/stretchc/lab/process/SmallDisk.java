@@ -9,9 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A disk of its own for the store of a server, with hardly any space left. A server that cannot write any more switches its
- * JetStream off, and the meta leader goes on counting it (2.10.27, 2.15.1). Needs Linux and the right to mount, which root
- * has.
+ * Mounts an almost full tmpfs as the store of a server. A server that can no longer write disables JetStream, and the
+ * meta leader continues to count it (2.10.27, 2.15.1). Needs Linux and the right to mount.
+ *
+ * <p>The scripts get the store as {@code $1}, the free space in KiB as {@code $2}, and the device name as {@code $3}.
  */
 final class SmallDisk {
     private static final int FREE_KB = 300;
@@ -20,7 +21,7 @@ final class SmallDisk {
 
     private static final String PROBE_SCRIPT = "mount -t tmpfs \"$3\" \"$1\" && umount \"$1\"";
 
-    /** The store is copied over, and the disk then made as small as its content permits. */
+    /** Copies the store to the tmpfs, and then shrinks that to its content plus the free space. */
     private static final String MOUNT_SCRIPT = """
         set -e
         mkdir -p "$1"; rm -rf "$1.kept"; cp -a "$1" "$1.kept"
@@ -38,7 +39,7 @@ final class SmallDisk {
 
     private SmallDisk() {}
 
-    /** Returns whether this machine lets this process mount a disk. */
+    /** Returns whether this process may mount a file system. */
     static boolean canMount() {
         try {
             Path mountPoint = Files.createTempDirectory("stretchc");
@@ -71,7 +72,7 @@ final class SmallDisk {
         try {
             return Files.getFileStore(store).name().equals(DEVICE_NAME);
         } catch (IOException e) {
-            return false; // there is no store
+            return false; // The store does not exist.
         }
     }
 

@@ -5,7 +5,6 @@ import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeSet;
@@ -13,21 +12,35 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The servers of a lab that the user means by names of servers, sites or clusters, separated by commas or given as
- * separate arguments.
+ * Resolves names on a command line to the servers of a lab. A name is that of a server, a site or a cluster, and one
+ * argument may hold several, separated by commas.
  */
 public record Targets(LabState state) {
-    /** Returns all configurations with these names, including reserves: a loss takes all of them down. */
+    /** Selects servers together with their standbys, as the loss of a site takes down both. */
     public List<LocalServer> everything(List<String> names) throws LocalServerException {
-        return named(names, true);
+        var selected = new LinkedHashSet<LocalServer>();
+        for (String name : split(names)) {
+            selected.addAll(resolve(name));
+        }
+        return List.copyOf(selected);
     }
 
-    /** Returns the servers with these names, without reserves. */
+    /** Selects servers. A standby is selected only by a name that no server has. */
     public List<LocalServer> servers(List<String> names) throws LocalServerException {
-        return named(names, false);
+        var selected = new LinkedHashSet<LocalServer>();
+        for (String name : split(names)) {
+            List<LocalServer> matches = resolve(name);
+            boolean namesStandbys = matches.stream()
+                    .allMatch(server ->
+                            server.role() != Role.SERVER && server.name().text().equals(name));
+            matches.stream()
+                    .filter(server -> namesStandbys || server.role() == Role.SERVER)
+                    .forEach(selected::add);
+        }
+        return List.copyOf(selected);
     }
 
-    /** Returns the reserve of a role and name. */
+    /** Returns the standby with the given role and name. */
     public LocalServer reserve(Role role, String name) throws LocalServerException {
         List<LocalServer> all = filter(s -> s.role() == role);
         List<ServerName> names = all.stream().map(LocalServer::name).toList();
@@ -43,34 +56,30 @@ public record Targets(LabState state) {
         return state.servers().stream().filter(predicate).toList();
     }
 
-    private List<LocalServer> named(List<String> names, boolean reserves) throws LocalServerException {
-        var found = new LinkedHashSet<LocalServer>();
-        List<String> all = Stream.of(String.join(",", names).split(",", -1))
+    private static List<String> split(List<String> arguments) throws LocalServerException {
+        List<String> names = Stream.of(String.join(",", arguments).split(",", -1))
                 .map(String::strip)
-                .filter(n -> !n.isEmpty())
+                .filter(name -> !name.isEmpty())
                 .toList();
-        if (all.isEmpty()) {
+        if (names.isEmpty()) {
             throw LocalServerException.invalid("No server or site was given.");
         }
-        for (String name : all) {
-            List<LocalServer> byName = filter(s -> s.name().text().equals(name));
-            List<LocalServer> bySite =
-                    filter(s -> s.site() != null && s.site().text().equals(name));
-            List<LocalServer> byCluster = filter(s -> s.cluster().equals(name));
-            if (byName.isEmpty() && bySite.isEmpty() && byCluster.isEmpty()) {
-                throw unknownName(name);
-            }
-            if (!byName.isEmpty() && !bySite.isEmpty()) {
-                throw LocalServerException.invalid(
-                        "`" + name + "` is both a server and a site. Name the servers instead.");
-            }
-            List<LocalServer> meant = !byName.isEmpty() ? byName : !bySite.isEmpty() ? bySite : byCluster;
-            boolean only = !byName.isEmpty() && byName.stream().noneMatch(s -> s.role() == Role.SERVER);
-            meant.stream()
-                    .filter(s -> reserves || only || s.role() == Role.SERVER)
-                    .forEach(found::add);
+        return names;
+    }
+
+    /** Returns the servers and standbys that a name denotes. A server or a site takes precedence over a cluster. */
+    private List<LocalServer> resolve(String name) throws LocalServerException {
+        List<LocalServer> byName = filter(server -> server.name().text().equals(name));
+        List<LocalServer> bySite =
+                filter(server -> server.site() != null && server.site().text().equals(name));
+        if (!byName.isEmpty() && !bySite.isEmpty()) {
+            throw LocalServerException.invalid("`" + name + "` is both a server and a site. Name the servers instead.");
         }
-        return new ArrayList<>(found);
+        List<LocalServer> byCluster = filter(server -> server.cluster().equals(name));
+        return Stream.of(byName, bySite, byCluster)
+                .filter(matches -> !matches.isEmpty())
+                .findFirst()
+                .orElseThrow(() -> unknownName(name));
     }
 
     private LocalServerException unknownName(String name) {

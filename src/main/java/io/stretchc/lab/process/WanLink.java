@@ -9,18 +9,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A long cable between two bridges, with a network interface at each end. The kernel delays the packets where it has
- * netem; elsewhere two processes carry them.
+ * A simulated long-distance link between the bridges of two sites. The kernel delays its packets if it has netem;
+ * otherwise two VDE processes forward them.
  *
- * @param name the name of its interfaces, without the last letter
+ * @param name the prefix of its two network interfaces, whose names end in {@code a} and {@code b}
  */
 record WanLink(String name) {
-    /** More than a second of what a lab sends, so that only the declared loss drops packets. */
+    /** The queues hold more than a second of a lab's traffic, so that only the configured loss drops packets. */
     private static final String QUEUE_PACKETS = "100000";
 
     private static final String QUEUE_BYTES = "64000000";
 
-    /** Lays the cable unless it is there. */
+    /** Creates the link, unless it exists. */
     void create(String bridge, String otherBridge, Distance distance) throws LocalServerException {
         if (Namespaces.hasLink(name + "a") && Namespaces.hasLink(name + "b")) {
             return;
@@ -29,8 +29,8 @@ record WanLink(String name) {
         if (!tryCreateWithNetem(distance)) {
             createWithVde(distance);
         }
-        Namespaces.plug(name + "a", bridge, true);
-        Namespaces.plug(name + "b", otherBridge, true);
+        Namespaces.attachIsolated(name + "a", bridge);
+        Namespaces.attachIsolated(name + "b", otherBridge);
     }
 
     private boolean tryCreateWithNetem(Distance distance) throws LocalServerException {
@@ -43,7 +43,7 @@ record WanLink(String name) {
                     distance.delay().toMillis(),
                     distance.jitter().toMillis(),
                     distance.lossText());
-            // netem alone lets a packet overtake another one that takes longer; a queue in it keeps their order
+            // With jitter, netem reorders packets unless it has a FIFO queue.
             if (!netem.ok()
                     || !Namespaces.run("tc qdisc add dev %s parent 1:1 pfifo limit %s", end, QUEUE_PACKETS)
                             .ok()) {
@@ -72,7 +72,7 @@ record WanLink(String name) {
                     "wirefilter --daemon -v %s:tap://%s -d %s -l %s -c %s",
                     socket, name + "b", delay, loss, QUEUE_BYTES);
         } finally {
-            LabHome.delete(directory); // once they are connected, nobody needs the socket
+            LabHome.delete(directory); // The socket is not needed once the processes are connected.
         }
     }
 
@@ -88,11 +88,15 @@ record WanLink(String name) {
         }
     }
 
-    /** Ends the processes of the cables whose names begin so. Their interfaces go with them. */
+    /** Kills the VDE processes of the links with this name prefix, which also removes their interfaces. */
     static void killVdeProcesses(String namePrefix) {
-        Processes.kill(command -> (command.get(0).endsWith("/vde_switch")
-                        || command.get(0).endsWith("/wirefilter"))
+        Processes.kill(command -> isVde(command.get(0))
                 && command.stream()
-                        .anyMatch(word -> word.startsWith(namePrefix) || word.contains(":tap://" + namePrefix)));
+                        .anyMatch(argument ->
+                                argument.startsWith(namePrefix) || argument.contains(":tap://" + namePrefix)));
+    }
+
+    private static boolean isVde(String executable) {
+        return executable.endsWith("/vde_switch") || executable.endsWith("/wirefilter");
     }
 }

@@ -1,92 +1,99 @@
 package io.stretchc.lab.render;
 
-import com.google.errorprone.annotations.FormatMethod;
-import com.google.errorprone.annotations.FormatString;
 import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.Divergence;
 import io.stretchc.lab.ledger.FloorBack;
 import io.stretchc.lab.ledger.Interval;
 import io.stretchc.lab.ledger.Intervals;
+import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.StreamAudit;
 import io.stretchc.language.diag.Messages;
-import io.stretchc.platform.json.JsonResult;
 import io.stretchc.render.Columns;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Renders an audit for people: the verdict, a table of the streams, then each finding. */
+/** Renders an audit for a terminal: the verdict, a table of the streams, and the findings of each stream. */
 public final class AuditText {
     private static final int MAX_LISTED = 8;
 
-    private final TextLines text = new TextLines();
-
-    /** What was found in the stream that is looked at. */
-    private final TextLines found = new TextLines();
-
     private AuditText() {}
 
-    /** The text. */
     public static String of(AuditReport report, Screen screen) {
-        return screen.lines(new AuditText().render(report, screen));
-    }
-
-    private String render(AuditReport report, Screen screen) {
+        var text = new TextLines();
         if (report.isLoadAbsent()) {
             text.line("""
                     No message of the load `%s` is in any of its streams: perhaps this is another cluster or account.
                     """, report.header().run());
         }
-        text.line("%s", verdict(report));
+        text.line("%s", describeVerdict(report));
         if (!report.ledgerComplete()) {
             String within = report.ledgerTorn() ? ", within its last line" : "";
             text.line("The ledger is cut off%s: messages sent after its last line are not in the figures.", within);
         }
-        Columns table = screen.table();
-        table.add("stream|sent|acked|read|lost|twice|recovered|unknown|refusals|no ack for".split("\\|", -1));
+        text.add("\n" + table(report, screen));
         for (StreamAudit stream : report.streams()) {
-            StreamAudit.Counts counts = stream.counts();
-            var cells = new ArrayList<String>();
-            cells.add(Messages.plain(stream.stream().name()));
-            cells.add(Long.toString(counts.messages()));
-            cells.add(Long.toString(counts.acked()));
-            long twice = stream.duplicated().messages();
-            LongStream.of(counts.ok() + counts.overwritten(), stream.lostMessages(), twice, counts.recovered())
-                    .forEach(n -> cells.add(stream.leader() == null ? "?" : Long.toString(n)));
-            cells.add(Long.toString(counts.unknown() + counts.undetermined()));
-            cells.add(Long.toString(counts.refusals()));
-            cells.add(
-                    String.format(Locale.ROOT, "%.2f s", stream.longestAckGap().nanos() / 1e9));
-            table.add(cells.toArray(String[]::new));
+            List<String> findings = findings(stream);
+            if (!findings.isEmpty()) {
+                text.add("\n" + Messages.plain(stream.stream().name()) + " (" + describeReplicas(stream) + ")\n");
+                findings.forEach(finding -> text.add("  " + finding + "\n"));
+            }
         }
-        text.add("\n" + table.text(""));
-        for (StreamAudit stream : report.streams()) {
-            String findings = findings(stream);
-            text.add(
-                    findings.isEmpty()
-                            ? ""
-                            : "\n" + Messages.plain(stream.stream().name()) + " (" + describeReplicas(stream) + ")\n"
-                                    + findings);
-        }
-        var remoteConnections = report.connections().stream()
-                .filter(m -> !m.inOwnSite())
+        List<LedgerEntry.Moved> remoteConnections = report.connections().stream()
+                .filter(connection -> !connection.inOwnSite())
                 .limit(MAX_LISTED)
                 .toList();
-        text.add(remoteConnections.isEmpty() ? "" : "\n");
-        remoteConnections.forEach(m -> text.line(
-                "At %s the writers of `%s` connected to `%s` in another site",
-                Messages.seconds(m.at()), m.site(), m.server()));
-        return text.toString();
+        if (!remoteConnections.isEmpty()) {
+            text.add("\n");
+        }
+        for (LedgerEntry.Moved connection : remoteConnections) {
+            text.line(
+                    "At %s the writers of `%s` connected to `%s` in another site",
+                    Messages.seconds(connection.at()), connection.site(), connection.server());
+        }
+        return screen.lines(text.toString());
     }
 
-    private static String verdict(AuditReport report) {
+    private static String table(AuditReport report, Screen screen) {
+        Columns table = screen.table()
+                .add(
+                        "stream",
+                        "sent",
+                        "acked",
+                        "read",
+                        "lost",
+                        "twice",
+                        "recovered",
+                        "unknown",
+                        "refusals",
+                        "no ack for");
+        for (StreamAudit stream : report.streams()) {
+            StreamAudit.Counts counts = stream.counts();
+            table.add(
+                    Messages.plain(stream.stream().name()),
+                    Long.toString(counts.messages()),
+                    Long.toString(counts.acked()),
+                    ifLeaderWasRead(stream, counts.ok() + counts.overwritten()),
+                    ifLeaderWasRead(stream, stream.lostMessages()),
+                    ifLeaderWasRead(stream, stream.duplicated().messages()),
+                    ifLeaderWasRead(stream, counts.recovered()),
+                    Long.toString(counts.unknown() + counts.undetermined()),
+                    Long.toString(counts.refusals()),
+                    String.format(Locale.ROOT, "%.2f s", stream.longestAckGap().nanos() / 1e9));
+        }
+        return table.text("");
+    }
+
+    private static String ifLeaderWasRead(StreamAudit stream, long count) {
+        return stream.leader() == null ? "?" : Long.toString(count);
+    }
+
+    private static String describeVerdict(AuditReport report) {
         return switch (report.verdict()) {
             case KEPT ->
                 report.undeterminedMessages() > 0
@@ -104,97 +111,134 @@ public final class AuditText {
         };
     }
 
-    /** The broken promises other than losses. */
+    /** Summarizes the violations other than lost messages. */
     private static String describeViolations(AuditReport report) {
-        long twice = sum(report, s -> s.duplicated().messages());
-        long diverged = sum(report, s -> s.divergences().size());
-        long floors = sum(
-                report, s -> s.floorsBack().stream().filter(FloorBack::lasting).count());
-        long unexpected = sum(report, s -> s.unexpected().messages());
-        return Stream.of(
-                        Messages.text("%s [message|messages] stored twice", twice),
-                        Messages.text("%s [replica differs from its|replicas differ from their] leader", diverged),
-                        Messages.text("%s ack [floor|floors] went back", floors),
-                        Messages.text("%s [message|messages] unknown to the ledger", unexpected))
-                .filter(p -> !p.startsWith("0 "))
-                .collect(Collectors.joining(", "));
+        long duplicated = sum(report, stream -> stream.duplicated().messages());
+        long diverged = sum(report, stream -> stream.divergences().size());
+        long regressions = sum(
+                report,
+                stream ->
+                        stream.floorsBack().stream().filter(FloorBack::lasting).count());
+        long unexpected = sum(report, stream -> stream.unexpected().messages());
+        var parts = new StringJoiner(", ");
+        if (duplicated > 0) {
+            parts.add(Messages.text("%s [message|messages] stored twice", duplicated));
+        }
+        if (diverged > 0) {
+            parts.add(Messages.text("%s [replica differs from its|replicas differ from their] leader", diverged));
+        }
+        if (regressions > 0) {
+            parts.add(Messages.text("%s ack [floor|floors] went back", regressions));
+        }
+        if (unexpected > 0) {
+            parts.add(Messages.text("%s [message|messages] unknown to the ledger", unexpected));
+        }
+        return parts.toString();
     }
 
     private static long sum(AuditReport report, ToLongFunction<StreamAudit> count) {
         return report.streams().stream().mapToLong(count).sum();
     }
 
-    private String findings(StreamAudit s) {
-        found.clear();
-        StreamAudit.Counts c = s.counts();
-        s.lost().forEach((loss, lost) -> addIntervals("lost, " + JsonResult.word(loss), lost));
-        when(s.lostMessages() > 0, """
-                RPO: %s messages, %s (from the sending of the first lost message to the ack of the last)
-                """, s.lostMessages(), Messages.seconds(s.rpoNanos()));
-        s.lostButHeld().forEach((server, n) -> when(n > 0, "`%s` still has %s of the lost messages", server, n));
-        addIntervals("stored twice", s.duplicated());
-        addIntervals("unexpected, not in the ledger", s.unexpected());
-        for (Divergence d : s.divergences()) {
-            String first =
-                    "the leader has " + Messages.plain(d.atLeader()) + ", it has " + Messages.plain(d.atServer());
-            when(true, """
-                    `%s` has diverged from the leader `%s` at %s sequences; the first is %s: %s
-                    """, d.server(), s.leader(), d.sequences(), d.firstSequence(), first);
+    private static List<String> findings(StreamAudit stream) {
+        var findings = new ArrayList<String>();
+        addLosses(findings, stream);
+        addIntervals(findings, "stored twice", stream.duplicated());
+        addIntervals(findings, "unexpected, not in the ledger", stream.unexpected());
+        addReplicaDifferences(findings, stream);
+        addAckFloorRegressions(findings, stream.floorsBack());
+        addRemarks(findings, stream);
+        stream.unread()
+                .forEach((server, reason) ->
+                        findings.add(Messages.text("not read: `%s`: %s", server, Messages.sentence(reason))));
+        return findings;
+    }
+
+    private static void addLosses(List<String> findings, StreamAudit stream) {
+        stream.lost().forEach((position, lost) -> addIntervals(findings, "lost, " + position.title(), lost));
+        if (stream.lostMessages() > 0) {
+            findings.add(Messages.text("""
+                    RPO: %s messages, %s (from the sending of the first lost message to the ack of the last)
+                    """, stream.lostMessages(), Messages.seconds(stream.rpoNanos())));
         }
-        s.behind().forEach((server, n) -> when(true, "`%s` is behind by %s messages", server, n));
-        List<FloorBack> dips = s.floorsBack().stream().filter(f -> !f.lasting()).toList();
-        dips.stream()
-                .limit(1)
-                .forEach(f ->
-                        when(true, """
-                the ack floor of `%s` went back for a while (%s times, first from %s to %s at %s)
-                """, f.consumer(), dips.size(), f.highest(), f.found(), Messages.seconds(f.at())));
-        s.floorsBack().stream()
-                .filter(FloorBack::lasting)
-                .forEach(f -> when(
-                        true, "the ack floor of `%s` went back from %s to %s", f.consumer(), f.highest(), f.found()));
-        when(c.refused() > 0, "%s [message|messages] refused at every attempt", c.refused());
-        when(c.overwritten() > 0, "%s were replaced by later values of their keys", c.overwritten());
-        String removed = s.stream().hasLimits()
-                ? "limits of the stream (age, count or bytes) or a later consumer may have removed them"
-                : "a consumer may have removed them after the end of the ledger";
-        when(
-                c.undetermined() > 0,
-                "it is unknown whether %s acknowledged messages are lost: %s",
-                c.undetermined(),
-                removed);
-        when(c.beyondLedger() > 0, "%s were sent after the end of the ledger", c.beyondLedger());
-        when(c.foreign() > 0, "%s messages are from another sender", c.foreign());
-        s.unread().forEach((server, why) -> when(true, "not read: `%s`: %s", server, Messages.sentence(why)));
-        return found.toString();
+        stream.lostButHeld()
+                .forEach((server, count) ->
+                        findings.add(Messages.text("`%s` still has %s of the lost messages", server, count)));
     }
 
-    @FormatMethod
-    private void when(boolean so, @FormatString String line, @Nullable Object... values) {
-        if (so) {
-            found.add("  " + Messages.text(line, values) + "\n");
+    private static void addReplicaDifferences(List<String> findings, StreamAudit stream) {
+        for (Divergence divergence : stream.divergences()) {
+            String first = "the leader has " + Messages.plain(divergence.atLeader()) + ", it has "
+                    + Messages.plain(divergence.atServer());
+            findings.add(Messages.text(
+                    "`%s` has diverged from the leader `%s` at %s sequences; the first is %s: %s",
+                    divergence.server(), stream.leader(), divergence.sequences(), divergence.firstSequence(), first));
+        }
+        stream.behind()
+                .forEach(
+                        (server, count) -> findings.add(Messages.text("`%s` is behind by %s messages", server, count)));
+    }
+
+    private static void addAckFloorRegressions(List<String> findings, List<FloorBack> regressions) {
+        List<FloorBack> temporary =
+                regressions.stream().filter(regression -> !regression.lasting()).toList();
+        if (!temporary.isEmpty()) {
+            FloorBack first = temporary.get(0);
+            findings.add(Messages.text(
+                    "the ack floor of `%s` went back for a while (%s times, first from %s to %s at %s)",
+                    first.consumer(), temporary.size(), first.highest(), first.found(), Messages.seconds(first.at())));
+        }
+        for (FloorBack regression : regressions) {
+            if (regression.lasting()) {
+                findings.add(Messages.text(
+                        "the ack floor of `%s` went back from %s to %s",
+                        regression.consumer(), regression.highest(), regression.found()));
+            }
         }
     }
 
-    private void addIntervals(String what, Intervals messages) {
-        List<Interval> list = messages.list();
-        String shown = list.stream().limit(MAX_LISTED).map(Object::toString).collect(Collectors.joining(", "));
-        String more = list.size() > MAX_LISTED || messages.omitted() > 0 ? " and more" : "";
-        when(
-                messages.messages() > 0,
-                "%s: %s: %s%s",
-                what,
-                Messages.count(messages.messages(), "message"),
-                shown,
-                more);
+    /** Adds the counts that explain missing or extra messages without being violations. */
+    private static void addRemarks(List<String> findings, StreamAudit stream) {
+        StreamAudit.Counts counts = stream.counts();
+        if (counts.refused() > 0) {
+            findings.add(Messages.text("%s [message|messages] refused at every attempt", counts.refused()));
+        }
+        if (counts.overwritten() > 0) {
+            findings.add(Messages.text("%s were replaced by later values of their keys", counts.overwritten()));
+        }
+        if (counts.undetermined() > 0) {
+            String cause = stream.stream().hasLimits()
+                    ? "limits of the stream (age, count or bytes) or a later consumer may have removed them"
+                    : "a consumer may have removed them after the end of the ledger";
+            findings.add(Messages.text(
+                    "it is unknown whether %s acknowledged messages are lost: %s", counts.undetermined(), cause));
+        }
+        if (counts.beyondLedger() > 0) {
+            findings.add(Messages.text("%s were sent after the end of the ledger", counts.beyondLedger()));
+        }
+        if (counts.foreign() > 0) {
+            findings.add(Messages.text("%s messages are from another sender", counts.foreign()));
+        }
     }
 
+    private static void addIntervals(List<String> findings, String label, Intervals messages) {
+        if (messages.messages() == 0) {
+            return;
+        }
+        List<Interval> intervals = messages.list();
+        String listed =
+                intervals.stream().limit(MAX_LISTED).map(Interval::toString).collect(Collectors.joining(", "));
+        String more = intervals.size() > MAX_LISTED || messages.omitted() > 0 ? " and more" : "";
+        findings.add(
+                Messages.text("%s: %s: %s%s", label, Messages.count(messages.messages(), "message"), listed, more));
+    }
+
+    /** Lists the number of messages on each replica that was read. */
     private static String describeReplicas(StreamAudit stream) {
-        String replicas = stream.messagesByServer().entrySet().stream()
-                .map(e -> Messages.plain(e.getKey())
-                        + (e.getKey().equals(stream.leader()) ? ", leader: " : ": ")
-                        + e.getValue())
-                .collect(Collectors.joining("; "));
-        return replicas.isEmpty() ? "no copy was read" : replicas;
+        var replicas = new StringJoiner("; ").setEmptyValue("no copy was read");
+        stream.messagesByServer()
+                .forEach((server, count) -> replicas.add(
+                        Messages.plain(server) + (server.equals(stream.leader()) ? ", leader: " : ": ") + count));
+        return replicas.toString();
     }
 }

@@ -1,97 +1,154 @@
 package io.stretchc.lab.render;
 
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.stretchc.lab.ledger.AckGap;
 import io.stretchc.lab.ledger.AuditReport;
+import io.stretchc.lab.ledger.Divergence;
 import io.stretchc.lab.ledger.FloorBack;
+import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.Interval;
 import io.stretchc.lab.ledger.Intervals;
+import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LossPosition;
 import io.stretchc.lab.ledger.StreamAudit;
+import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.platform.json.JsonResult;
-import java.util.LinkedHashMap;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Renders an audit as JSON. Times are in seconds; points in time are relative to the start of the run. */
+/**
+ * Renders an audit as JSON, as {@code lab-audit.schema.json} describes it. Durations are in seconds, and points in time
+ * are seconds since the load began.
+ */
 public final class AuditView {
     private AuditView() {}
 
-    /** One JSON document. {@code format} increases when readers have to change. */
+    private record AuditJson(
+            @JsonProperty("run") String run,
+            @JsonProperty("started") Instant started,
+            @JsonProperty("cluster") Optional<String> cluster,
+            @JsonProperty("verdict") AuditReport.Verdict verdict,
+            @JsonProperty("lost") long lostMessages,
+            @JsonProperty("nothing_here") boolean loadAbsent,
+            @JsonProperty("ledger_complete") boolean ledgerComplete,
+            @JsonProperty("ledger_torn") boolean ledgerTorn,
+            @JsonProperty("streams") List<StreamJson> streams,
+            @JsonProperty("connections") List<ConnectionJson> connections) {}
+
+    private record StreamJson(
+            @JsonProperty("name") String name,
+            @JsonProperty("kind") StreamKind kind,
+            @JsonProperty("replicas") int replicas,
+            @JsonProperty("leader") @Nullable String leader,
+            @JsonUnwrapped StreamAudit.Counts counts,
+            @JsonProperty("lost") LostJson lost,
+            @JsonProperty("longest_without_ack") AckGapJson longestAckGap,
+            @JsonProperty("duplicated") IntervalsJson duplicated,
+            @JsonProperty("unexpected") IntervalsJson unexpected,
+            @JsonProperty("diverged") List<Divergence> divergences,
+            @JsonProperty("behind") Map<String, Long> behind,
+            @JsonProperty("ack_floors_back") List<RegressionJson> ackFloorRegressions,
+            @JsonProperty("copies") Map<String, Integer> messagesByServer,
+            @JsonProperty("unread") Map<String, String> unread) {}
+
+    private record LostJson(
+            @JsonProperty("messages") long messages,
+            @JsonProperty("prefix") IntervalsJson prefix,
+            @JsonProperty("middle") IntervalsJson middle,
+            @JsonProperty("postfix") IntervalsJson postfix,
+            @JsonProperty("held_by") Map<String, Long> heldBy,
+            @JsonProperty("rpo_seconds") double rpoSeconds) {}
+
+    private record IntervalsJson(
+            @JsonProperty("messages") long messages,
+            @JsonProperty("intervals") List<String> intervals,
+            @JsonProperty("omitted") Optional<Long> omitted) {}
+
+    private record AckGapJson(
+            @JsonProperty("seconds") double seconds,
+            @JsonProperty("from") double from) {}
+
+    private record RegressionJson(
+            @JsonProperty("consumer") String consumer,
+            @JsonProperty("highest") long highest,
+            @JsonProperty("found") long found,
+            @JsonProperty("at") Optional<Double> at,
+            @JsonProperty("lasting") boolean lasting) {}
+
+    private record ConnectionJson(
+            @JsonProperty("at") double at,
+            @JsonProperty("site") String site,
+            @JsonProperty("server") String server,
+            @JsonProperty("home") boolean inOwnSite) {}
+
     public static String json(AuditReport report) {
-        return JsonResult.text(
-                "run", report.header().run(),
-                "started", report.header().started(),
-                "cluster", Optional.of(report.header().cluster()).filter(c -> !c.isEmpty()),
-                "verdict", report.verdict(),
-                "lost", report.lostMessages(),
-                "nothing_here", report.isLoadAbsent(),
-                "ledger_complete", report.ledgerComplete(),
-                "ledger_torn", report.ledgerTorn(),
-                "streams", report.streams().stream().map(AuditView::stream).toList(),
-                "connections",
-                        report.connections().stream().map(m -> timed("", m)).toList());
+        Header header = report.header();
+        return JsonResult.document(new AuditJson(
+                header.run(),
+                header.started(),
+                Optional.of(header.cluster()).filter(cluster -> !cluster.isEmpty()),
+                report.verdict(),
+                report.lostMessages(),
+                report.isLoadAbsent(),
+                report.ledgerComplete(),
+                report.ledgerTorn(),
+                report.streams().stream().map(AuditView::toJson).toList(),
+                report.connections().stream().map(AuditView::toJson).toList()));
     }
 
-    /** Converts nanoseconds to seconds with milliseconds. */
+    /** Converts nanoseconds to seconds, rounded to milliseconds. */
     public static double seconds(long nanos) {
         return Math.round(nanos / 1e6) / 1e3;
     }
 
-    /** An object in which every long number is a time in nanoseconds, which is written in seconds. */
-    public static Map<String, @Nullable Object> timed(@Nullable Object... fields) {
-        Map<String, @Nullable Object> object = fields(fields);
-        object.replaceAll((key, value) -> value instanceof Long nanos ? seconds(nanos) : value);
-        return object;
-    }
-
-    private static Map<String, @Nullable Object> stream(StreamAudit s) {
-        AckGap silence = s.longestAckGap();
-        return fields(
-                "name", s.stream().name(),
-                "kind", s.stream().kind(),
-                "replicas", s.stream().replicas(),
-                "leader", s.leader(),
-                "", s.counts(),
-                "lost", lost(s),
-                "longest_without_ack", timed("seconds", silence.nanos(), "from", silence.from()),
-                "duplicated", intervals(s.duplicated()),
-                "unexpected", intervals(s.unexpected()),
-                "diverged", s.divergences(),
-                "behind", s.behind(),
-                "ack_floors_back", s.floorsBack().stream().map(AuditView::floor).toList(),
-                "copies", s.messagesByServer(),
-                "unread", s.unread());
-    }
-
-    private static Map<String, @Nullable Object> lost(StreamAudit s) {
-        var lost = new LinkedHashMap<Object, @Nullable Object>();
-        s.lost().forEach((loss, intervals) -> lost.put(loss, intervals(intervals)));
-        return fields(
-                "messages",
-                s.lostMessages(),
-                "",
+    private static StreamJson toJson(StreamAudit audit) {
+        var lost = new LostJson(
+                audit.lostMessages(),
+                toJson(audit.lostAt(LossPosition.PREFIX)),
+                toJson(audit.lostAt(LossPosition.MIDDLE)),
+                toJson(audit.lostAt(LossPosition.POSTFIX)),
+                audit.lostButHeld(),
+                seconds(audit.rpoNanos()));
+        AckGap gap = audit.longestAckGap();
+        return new StreamJson(
+                audit.stream().name(),
+                audit.stream().kind(),
+                audit.stream().replicas(),
+                audit.leader(),
+                audit.counts(),
                 lost,
-                "held_by",
-                s.lostButHeld(),
-                "rpo_seconds",
-                seconds(s.rpoNanos()));
+                new AckGapJson(seconds(gap.nanos()), seconds(gap.from())),
+                toJson(audit.duplicated()),
+                toJson(audit.unexpected()),
+                audit.divergences(),
+                audit.behind(),
+                audit.floorsBack().stream().map(AuditView::toJson).toList(),
+                audit.messagesByServer(),
+                audit.unread());
     }
 
-    private static Map<String, @Nullable Object> floor(FloorBack f) {
-        return fields(
-                "consumer", f.consumer(),
-                "highest", f.highest(),
-                "found", f.found(),
-                "at", f.lasting() ? Optional.empty() : seconds(f.at()),
-                "lasting", f.lasting());
+    private static IntervalsJson toJson(Intervals intervals) {
+        return new IntervalsJson(
+                intervals.messages(),
+                intervals.list().stream().map(Interval::toString).toList(),
+                Optional.of(intervals.omitted()).filter(omitted -> omitted > 0));
     }
 
-    private static Map<String, @Nullable Object> intervals(Intervals intervals) {
-        return fields(
-                "messages", intervals.messages(),
-                "intervals", intervals.list().stream().map(Interval::toString).toList(),
-                "omitted", Optional.of(intervals.omitted()).filter(o -> o > 0));
+    private static RegressionJson toJson(FloorBack regression) {
+        return new RegressionJson(
+                regression.consumer(),
+                regression.highest(),
+                regression.found(),
+                regression.lasting() ? Optional.empty() : Optional.of(seconds(regression.at())),
+                regression.lasting());
+    }
+
+    private static ConnectionJson toJson(LedgerEntry.Moved connection) {
+        return new ConnectionJson(
+                seconds(connection.at()), connection.site(), connection.server(), connection.inOwnSite());
     }
 }

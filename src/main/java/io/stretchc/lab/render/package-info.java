@@ -1,4 +1,3 @@
-@NullMarked
+/** Renders the audit of a load as text and JSON. */
+@org.jspecify.annotations.NullMarked
 package io.stretchc.lab.render;
-
-import org.jspecify.annotations.NullMarked;

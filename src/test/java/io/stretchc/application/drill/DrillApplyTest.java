@@ -14,14 +14,14 @@ class DrillApplyTest {
     private static final StepId CENSUS = new StepId("census");
 
     @Test
-    void aStepOfTwoRunsCountsOnceWithTheTimeOfBoth() {
+    void stepExecutedByTwoRunsIsListedOnceWithTheSumOfItsTimes() {
         List<Entry> journal = List.of(
                 new Entry.Call(BEGIN, CENSUS, ""),
                 new Entry.Done(BEGIN.plusSeconds(1), CENSUS, 900, Entry.How.CALLED),
                 new Entry.Done(BEGIN.plusSeconds(2), CENSUS, 100, Entry.How.HELD),
                 new Entry.Finished(BEGIN.plusSeconds(3), 3000, 120, List.of()));
 
-        var census = new AppliedPlan.StepTime("census", 1000, "called");
+        var census = new AppliedPlan.StepTime("census", 1000, Entry.How.CALLED);
         assertThat(DrillApply.summarize(journal, "recover", 0, 1))
                 .isEqualTo(new AppliedPlan("recover", 3000, 120, 0, 1, List.of(census)));
         assertThat(DrillApply.summarize(journal, "recover", 2, 1).addedMillis()).isEqualTo(-1);

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which servers of a lab are listed. */
 final class LabViewTest {
     private static LocalServer server(String name, Role role) {
         var file = Path.of("/lab", role.directory(), name + ".conf");
@@ -33,7 +32,7 @@ final class LabViewTest {
 
     /** The topology got `generation: 1` after its servers had come back as replacements. */
     @Test
-    void aServerIsListedOnce() {
+    void serverRunningAsItsFormerReplacementIsListedOnce() {
         LocalServer replacement = server("us_1.1", Role.REPLACEMENT);
         LocalServer renamed = server("us_1.1", Role.SERVER);
         LocalServer stopped = server("us_2", Role.SERVER);

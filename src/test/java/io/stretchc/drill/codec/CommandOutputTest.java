@@ -8,10 +8,9 @@ import io.stretchc.lab.ledger.Divergence;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a drill reads of other commands' output. */
 class CommandOutputTest {
     @Test
-    void theLostMessagesOfAnAudit() {
+    void auditOutputIsParsedAndOtherTextIsNot() {
         AuditOutput facts = CommandOutput.read(AuditOutput.class, """
                 {"verdict": "broken", "lost": 4, "streams": [{"name": "A",
                   "lost": {"messages": 4, "prefix": {"messages": 4, "intervals": ["w1:1-3", "w2:7"]},
@@ -37,5 +36,20 @@ class CommandOutputTest {
                                 List.of(new AuditOutput.Floor(true), new AuditOutput.Floor(false))))));
         assertThat(CommandOutput.read(AuditOutput.class, "stretchc: no")).isEmpty();
         assertThat(CommandOutput.read(AuditOutput.class, "{}")).isEmpty();
+    }
+
+    @Test
+    void statusOutputYieldsPlanCommandsAndMissingStandInsByKind() {
+        CommandOutput.Status status =
+                CommandOutput.read(CommandOutput.Status.class, """
+            {"state": "degraded", "headline": "h", "next": [
+              {"kind": "declare_stand_ins", "text": "t", "command": null, "servers": ["us_1", "us_2"]},
+              {"kind": "plan_lost", "text": "t", "command": "stretchc plan --lost us t.yaml", "servers": []},
+              {"kind": "check_again", "text": "t", "command": "stretchc status t.yaml", "servers": []}]}
+            """).orElseThrow();
+
+        assertThat(status.isHealthy()).isFalse();
+        assertThat(status.serversWithoutStandIn()).containsExactly("us_1", "us_2");
+        assertThat(status.planCommands()).containsExactly("stretchc plan --lost us t.yaml");
     }
 }

@@ -22,13 +22,13 @@ class RandomDrillTest {
             .toList();
 
     @Test
-    void theSameSeedIsTheSameNight() {
+    void sameSeedGivesTheSameDrill() {
         assertThat(RandomDrill.of(TOPOLOGY, 7)).isEqualTo(DRILLS.get(7));
         assertThat(DRILLS).doesNotHaveDuplicates();
     }
 
     @Test
-    void halfOfTheServersOrMoreSurvive() {
+    void atLeastHalfOfTheVotersSurvive() {
         assertThat(DRILLS).allSatisfy(drill -> {
             List<ServerModel> voters =
                     FailureScope.in(TOPOLOGY, drill.lostScope()).backbone().voters();
@@ -40,7 +40,7 @@ class RandomDrillTest {
     }
 
     @Test
-    void onlyALostServerReturnsLateAndOnlySurvivorsFailLater() {
+    void lateReturnTargetsLostServersAndOtherFaultsDoNot() {
         assertThat(DRILLS).allSatisfy(drill -> {
             List<String> lost = FailureScope.in(TOPOLOGY, drill.lostScope()).backbone().voters().stream()
                     .filter(v -> drill.lostScope().equals(v.site()))
@@ -53,7 +53,7 @@ class RandomDrillTest {
     }
 
     @Test
-    void aStreamThatIsDeletedWasThere() {
+    void streamDeletedByAFaultIsCreatedFirst() {
         assertThat(DRILLS)
                 .allSatisfy(drill -> assertThat(drill.streams())
                         .extracting(RandomDrillStream::name)
@@ -64,7 +64,7 @@ class RandomDrillTest {
     }
 
     @Test
-    void everyKindOfLossStreamAndTroubleComesUp() {
+    void everyKindOfLossStreamAndFaultOccurs() {
         assertThat(DRILLS).extracting(RandomDrill::permanentLoss).contains(true, false);
         assertThat(DRILLS).extracting(RandomDrill::disksWiped).contains(true, false);
         assertThat(DRILLS)
@@ -82,12 +82,12 @@ class RandomDrillTest {
     }
 
     @Test
-    void disksAreWipedOnlyWhenTheirServersAreGivenUp() {
+    void disksAreWipedOnlyInAPermanentLoss() {
         assertThat(DRILLS).filteredOn(RandomDrill::disksWiped).allMatch(RandomDrill::permanentLoss);
     }
 
     @Test
-    void everyKindOfChangeComesUpAndASiteIsLostInTheMiddleOfSome() {
+    void everyKindOfChangeOccursAndSomeLoseASite() {
         List<RandomDrill> planned =
                 DRILLS.stream().filter(RandomDrill::plannedChange).toList();
 
@@ -103,7 +103,7 @@ class RandomDrillTest {
     }
 
     @Test
-    void aNightOfChangesBeginsWithAValidTopology() {
+    void plannedChangeDrillBeginsWithAValidTopology() {
         ServerVersion version = Objects.requireNonNull(TOPOLOGY.backbone().version());
         SourceNode declared = Topologies.document(Topologies.STRETCH).root();
 
@@ -118,7 +118,7 @@ class RandomDrillTest {
     }
 
     @Test
-    void aKindOfTroubleCanBeLeftOut() {
+    void withoutRemovesOnlyTheGivenKindOfFault() {
         assertThat(DRILLS)
                 .map(n -> n.without(InjectedFault.Kind.FULL_DISK))
                 .flatExtracting(RandomDrill::faults)

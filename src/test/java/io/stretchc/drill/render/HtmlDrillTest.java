@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
-/** A drill as a page, as JUnit's XML and for a terminal. */
+/** Tests all renderers of a drill report. */
 class HtmlDrillTest {
     private static final String HOSTILE = "</title><script>alert(1)</script>{{ 7*7 }}\"'&\u202e\u0007";
 
     @Test
-    void thePageTellsAllAndReadsNothingAsMarkup() {
+    void pageShowsTheResultsAndEscapesUserText() {
         String page =
                 HtmlDrill.render(Drills.report(DrillReport.Outcome.BROKEN, HOSTILE), HtmlPlanTest.template("drill"));
 
@@ -39,7 +39,7 @@ class HtmlDrillTest {
     }
 
     @Test
-    void thePartsOfTheWaitAreThere() {
+    void pageShowsThePhasesOfTheRecoveryTime() {
         String page =
                 HtmlDrill.render(Drills.report(DrillReport.Outcome.PASSED, "STRETCH"), HtmlPlanTest.template("drill"));
 
@@ -47,7 +47,7 @@ class HtmlDrillTest {
     }
 
     @Test
-    void junitIsXmlWhateverTheNamesAre() throws Exception {
+    void junitReportIsWellFormedWithMarkupInNames() throws Exception {
         String xml = DrillJunit.render(List.of(Drills.report(DrillReport.Outcome.STOPPED, HOSTILE)));
 
         Document document =
@@ -57,7 +57,7 @@ class HtmlDrillTest {
     }
 
     @Test
-    void theTextAndTheTableSayTheSame() {
+    void textTableAndJsonShowTheSameFigures() {
         DrillReport report = Drills.report(DrillReport.Outcome.PASSED, "STRETCH");
 
         assertThat(DrillText.of(report, Screen.FILE))

@@ -8,29 +8,28 @@ import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.StreamTimeline;
 import org.junit.jupiter.api.Test;
 
-/** What clients saw, from the entries of a ledger. */
 class ClientViewTest {
     @Test
-    void theOutageIsTheLongestGapThatTouchesTheLoss() {
+    void outageIsTheLongestGapThatOverlapsTheDisruption() {
         ClientView view = Drills.acked(Drills.load(), "a", 1, 9, 10, 17, 18, 30);
 
         StreamTimeline stream = view.streams(at(10.5), at(20)).get(0);
 
         assertThat(stream.longestOutage()).isEqualTo(new StreamTimeline.Outage(at(18), at(30), true));
         assertThat(view.streams(at(10.5), at(17.5)).get(0).longestOutage())
-                .as("what began after all was over is left out")
+                .as("a gap that begins after the recovery is ignored")
                 .isEqualTo(new StreamTimeline.Outage(at(10), at(17), true));
     }
 
     @Test
-    void aStreamThatComesBackAndGoesAgainIsBackAtTheEnd() {
+    void streamWithTwoOutagesRecoversAfterTheSecond() {
         ClientView view = Drills.acked(Drills.load(), "a", 1, 9, 10, 17, 18, 21, 21.5, 22, 40);
 
         assertThat(view.streams(at(10.5), at(21.8)).get(0).recoveredAt()).isEqualTo(at(21));
     }
 
     @Test
-    void aGapBeforeTheLossIsNoOutage() {
+    void gapBeforeTheDisruptionIsNotAnOutage() {
         ClientView view = Drills.acked(Drills.load(), "a", 1, 9, 10, 11);
 
         assertThat(view.streams(at(9.5), at(20)).get(0).longestOutage())
@@ -38,7 +37,7 @@ class ClientViewTest {
     }
 
     @Test
-    void aStreamThatNeverAcknowledgesAgainIsOutToTheEnd() {
+    void outageWithoutALaterAckLastsToTheEndOfTheLedger() {
         ClientView view = Drills.acked(Drills.load(), "a", 1, 2);
         Drills.add(view, new LedgerEntry.Timeout(at(30), "a", 3));
 
@@ -50,7 +49,7 @@ class ClientViewTest {
     }
 
     @Test
-    void aStreamThatNeverAcknowledgedIsOutAllTheTime() {
+    void streamWithoutAcksHasAnUnendedOutage() {
         ClientView view = Drills.acked(Drills.load(), "a", 1, 2, 8);
 
         StreamTimeline stream = view.streams(at(3), at(5)).get(1);
@@ -60,7 +59,7 @@ class ClientViewTest {
     }
 
     @Test
-    void theFirstAckOfAMessageCounts() {
+    void duplicateAckDoesNotReplaceTheFirst() {
         ClientView view = Drills.acked(Drills.load(), "a", 1);
         Drills.add(view, new LedgerEntry.Ack(at(7), "a", 1, "A", 99, true));
 

@@ -8,18 +8,19 @@ import io.stretchc.lab.ledger.LedgerException;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.ledger.StreamTimeline;
+import io.stretchc.recovery.journal.Entry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Drills that never were. */
+/** Builds ledgers, audits and reports of fictitious drills. */
 public final class Drills {
     public static final long SECOND = 1_000_000_000L;
 
     private Drills() {}
 
-    /** A load on the streams A and B of one writer each, {@code a} and {@code b}. */
+    /** Creates an empty ledger for the streams A and B, with the writers {@code a} and {@code b}. */
     public static ClientView load() {
         var header = new Header(
                 "r",
@@ -37,7 +38,7 @@ public final class Drills {
         }
     }
 
-    /** Adds what became of an attempt, which is as long ago. */
+    /** Adds an attempt, and its outcome at the same time. */
     static void add(ClientView view, LedgerEntry.Sent entry) {
         try {
             view.ledger().add(new LedgerEntry.Attempt(entry.at(), entry.writer(), entry.counter()));
@@ -47,7 +48,7 @@ public final class Drills {
         }
     }
 
-    /** Acks of a writer at these seconds, with counters and sequences from 1 on. */
+    /** Adds acks of a writer at the given seconds, with counters and sequences from 1. */
     public static ClientView acked(ClientView view, String writer, double... seconds) {
         for (int i = 0; i < seconds.length; i++) {
             add(
@@ -58,7 +59,7 @@ public final class Drills {
         return view;
     }
 
-    /** An audit that misses messages of the stream A, of which it names only these. */
+    /** Creates an audit in which stream A has lost messages, of which only one interval is listed. */
     static AuditOutput audit(long lost, String named, double seconds, AuditOutput.Floor... floors) {
         var none = new AuditOutput.Messages(0, List.of());
         var lostMessages =
@@ -72,7 +73,7 @@ public final class Drills {
         return (long) (seconds * SECOND);
     }
 
-    /** A report with everything in it, and these words in its names. */
+    /** Creates a report that uses every field, with the given text in all names that a user can choose. */
     public static DrillReport report(DrillReport.Outcome outcome, String text) {
         ClientView view = load();
         for (int i = 0; i < 400; i++) {
@@ -127,8 +128,8 @@ public final class Drills {
                         3,
                         1,
                         List.of(
-                                new AppliedPlan.StepTime("census", 210, "called"),
-                                new AppliedPlan.StepTime("await-leader", 6300, "held")))),
+                                new AppliedPlan.StepTime("census", 210, Entry.How.CALLED),
+                                new AppliedPlan.StepTime("await-leader", 6300, Entry.How.HELD)))),
                 List.of(
                         new Stage(
                                 "lab",

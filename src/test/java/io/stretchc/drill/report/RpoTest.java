@@ -9,51 +9,53 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Which losses a loss excuses. */
 class RpoTest {
-    /** Sequences 1 to 5 at seconds 1 to 5; the loss is at 4.5, and what follows is acknowledged by survivors. */
+    /**
+     * Sequences 1 to 5 are acknowledged at seconds 1 to 5. The servers are lost at 4.5, so survivors acknowledge the
+     * last one.
+     */
     private final ClientView view = Drills.acked(Drills.load(), "a", 1, 2, 3, 4, 5);
 
     @Test
-    void whatNoSurvivorHadIsThePriceOfTheLoss() {
+    void lossOfMessagesThatNoSurvivorHadIsExpected() {
         assertThat(rpo(2, 3, 4)).isEqualTo(new Rpo(2, 0, 1.5, 0));
     }
 
     @Test
-    void whatASurvivorHadMustNotBeLost() {
+    void lossOfAMessageThatASurvivorHadIsUnexpected() {
         assertThat(rpo(3, 3, 4).lostUnexpectedly()).isEqualTo(1);
     }
 
     @Test
-    void whatWasAcknowledgedAfterTheLossMustNotBeLost() {
+    void lossOfAMessageAcknowledgedAfterTheFailureIsUnexpected() {
         assertThat(rpo(2, 3, 5).lostUnexpectedly()).isEqualTo(1);
     }
 
     @Test
-    void aStreamThatKeptItsMajorityLosesNothing() {
+    void anyLossInAStreamThatKeptItsQuorumIsUnexpected() {
         Rpo rpo = Rpo.of(audit(4, 4, 1), view, lossWith(new TreeMap<>()));
 
         assertThat(rpo.lostUnexpectedly()).isEqualTo(1);
     }
 
     @Test
-    void lossesThatTheAuditDoesNotNameAreNotExcused() {
+    void lostMessagesThatTheAuditDoesNotListAreUnexpected() {
         Rpo rpo = Rpo.of(audit(3, 4, 10), view, lossWith(survivingUpTo(2)));
 
         assertThat(rpo.lostUnexpectedly()).isEqualTo(8);
     }
 
     @Test
-    void eachLossExcusesWhatWasAcknowledgedBeforeIt() {
+    void eachFailureExplainsOnlyMessagesAcknowledgedBeforeIt() {
         List<Rpo.SurvivingData> losses = List.of(
                 new Rpo.SurvivingData(survivingUpTo(4), at(4.5)), new Rpo.SurvivingData(survivingUpTo(2), at(3.5)));
 
         assertThat(Rpo.of(audit(3, 4, 2), view, losses).lostUnexpectedly()).isEqualTo(1);
     }
 
-    /** A stream whose only copy was wiped begins anew at sequence 1, and so does its consumer. */
+    /** A stream whose only replica was wiped restarts at sequence 1, and so does its consumer. */
     @Test
-    void aPositionMayGoBackOnlyWithItsStream() {
+    void ackFloorMayGoBackOnlyIfItsStreamLostData() {
         var facts = Drills.audit(0, "a:1", 0, new AuditOutput.Floor(true));
 
         assertThat(Rpo.of(facts, view, lossWith(survivingUpTo(0))).otherViolations())

@@ -7,7 +7,6 @@ import io.stretchc.lab.ledger.StreamTimeline;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The parts of a wait. */
 class RtoTest {
     private static final Milestone KILLED = new Milestone(Milestone.Kind.KILLED, at(10));
     private static final Milestone DETECTED = new Milestone(Milestone.Kind.DETECTED, at(12));
@@ -16,7 +15,7 @@ class RtoTest {
     private static final Milestone APPLIED = new Milestone(Milestone.Kind.APPLIED, at(40));
 
     @Test
-    void thePartsAddUp() {
+    void phasesAddUpToTheTotalRecoveryTime() {
         Rto rto = Rto.of(
                         List.of(KILLED, DETECTED, PLANNED, ELECTED, APPLIED), List.of(recoveredAt(15), recoveredAt(31)))
                 .orElseThrow();
@@ -26,7 +25,7 @@ class RtoTest {
     }
 
     @Test
-    void whatClientsDidNotWaitForIsZero() {
+    void phasesAfterTheStreamsRecoveredAreZero() {
         Rto rto = Rto.of(List.of(KILLED, DETECTED, PLANNED, ELECTED, APPLIED), List.of(recoveredAt(12.5)))
                 .orElseThrow();
 
@@ -34,7 +33,7 @@ class RtoTest {
     }
 
     @Test
-    void withoutAMetaLeaderOfItsOwnTheStreamsTakeTheRest() {
+    void withoutMetaElectionTheRemainingTimeIsStreamRecovery() {
         Rto rto = Rto.of(List.of(KILLED, DETECTED, PLANNED), List.of(recoveredAt(31)))
                 .orElseThrow();
 
@@ -42,7 +41,7 @@ class RtoTest {
     }
 
     @Test
-    void aSiteStartedByHandIsWholeWhenItIsVerified() {
+    void manuallyStartedSiteIsFullyReplicatedWhenVerified() {
         Rto rto = Rto.of(
                         List.of(KILLED, DETECTED, PLANNED, new Milestone(Milestone.Kind.VERIFIED, at(25))),
                         List.of(recoveredAt(20)))
@@ -52,7 +51,7 @@ class RtoTest {
     }
 
     @Test
-    void aBridgedAbsenceIsWholeWhenTheSiteIsBack() {
+    void fullReplicationIsAtFailbackIfAStreamRecoveredAfterTheFailover() {
         List<Milestone> marks = List.of(
                 KILLED, DETECTED, PLANNED, ELECTED, APPLIED, new Milestone(Milestone.Kind.FAILBACK_APPLIED, at(50)));
 
@@ -63,7 +62,7 @@ class RtoTest {
     }
 
     @Test
-    void aStreamThatStayedAwayIsSaid() {
+    void streamThatNeverRecoveredIsFlagged() {
         var stream = new StreamTimeline(
                 "A", 0, List.of(), List.of(), new StreamTimeline.Outage(at(9), at(60), false), at(60));
 
@@ -72,7 +71,7 @@ class RtoTest {
     }
 
     @Test
-    void withoutALossThereIsNothingToWaitFor() {
+    void drillWithoutAKillHasNoRto() {
         assertThat(Rto.of(List.of(DETECTED), List.of(recoveredAt(20)))).isEmpty();
     }
 

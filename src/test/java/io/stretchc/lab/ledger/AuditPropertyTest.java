@@ -10,12 +10,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Random runs with random faults in what is read back: exactly those are found. The seed is in every message. */
+/**
+ * Plants random faults in the replicas of random runs. Every failure message has the seed; {@code -Dseed} repeats it.
+ */
 class AuditPropertyTest {
     private static final int RUNS = 400;
 
     @Test
-    void findsExactlyWhatWasPlanted() throws LedgerException {
+    void auditFindsExactlyThePlantedFaults() throws LedgerException {
         long seed = Long.getLong("seed", System.nanoTime());
         for (int i = 0; i < RUNS; i++) {
             check(seed + i);
@@ -75,9 +77,9 @@ class AuditPropertyTest {
                 run.replica("us_1", stored.toArray(String[]::new)), run.replica("us_2", other.toArray(String[]::new)));
 
         var found = new TreeSet<String>();
-        audit.lost().values().forEach(l -> found.addAll(each(l)));
+        audit.lost().values().forEach(l -> found.addAll(expand(l)));
         assertThat(found).as("lost, seed %d", seed).isEqualTo(lost);
-        assertThat(each(audit.duplicated())).as("twice, seed %d", seed).isEqualTo(duplicated);
+        assertThat(expand(audit.duplicated())).as("twice, seed %d", seed).isEqualTo(duplicated);
         assertThat(audit.divergences()).as("diverged, seed %d", seed).hasSize(diverged ? 1 : 0);
         assertThat(audit.counts().recovered() + audit.counts().unknown())
                 .as("open, seed %d", seed)
@@ -88,7 +90,7 @@ class AuditPropertyTest {
         assertThat(audit.rpoNanos() > 0).as("rpo, seed %d", seed).isEqualTo(!lost.isEmpty());
     }
 
-    private static Set<String> each(Intervals intervals) {
+    private static Set<String> expand(Intervals intervals) {
         var all = new TreeSet<String>();
         for (Interval i : intervals.list()) {
             for (long n = i.first(); n <= i.last(); n++) {

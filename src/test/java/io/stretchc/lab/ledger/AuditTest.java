@@ -3,10 +3,10 @@ package io.stretchc.lab.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What was planted is found, and nothing else. */
 class AuditTest {
     @Test
     void findsNothingInACleanRun() throws LedgerException {
@@ -31,7 +31,7 @@ class AuditTest {
     }
 
     @Test
-    void findsALostBeginningOfALogThatBeganAnew() throws LedgerException {
+    void findsALostPrefixAfterAStreamWasReset() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG)
                 .acked("w1", 1, 10)
                 .acked("w2", 1, 5)
@@ -57,7 +57,7 @@ class AuditTest {
     }
 
     @Test
-    void findsAHole() throws LedgerException {
+    void findsAMessageLostInTheMiddle() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 10).end();
 
         StreamAudit audit = run.audit(run.replica("us_1", "w1:1-4", "w1:6-10"));
@@ -67,7 +67,7 @@ class AuditTest {
     }
 
     @Test
-    void findsALostEnd() throws LedgerException {
+    void findsALostPostfix() throws LedgerException {
         var run =
                 new Ledgers(StreamKind.LOG).acked("w1", 1, 10).acked("w2", 1, 3).end();
 
@@ -86,7 +86,7 @@ class AuditTest {
     }
 
     @Test
-    void findsCopiesThatContradictTheLeader() throws LedgerException {
+    void findsReplicasThatContradictTheLeader() throws LedgerException {
         var run =
                 new Ledgers(StreamKind.LOG).acked("w1", 1, 4).acked("w2", 1, 4).end();
 
@@ -101,9 +101,9 @@ class AuditTest {
         assertThat(audit.hasViolation()).isTrue();
     }
 
-    /** The leader was read before they arrived. */
+    /** The leader was read before the foreign message arrived. */
     @Test
-    void messagesThatOthersGoOnSendingAreNoDivergence() throws LedgerException {
+    void laterForeignMessageOnAFollowerIsNotADivergence() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4).end();
         Readback later = run.replica("us_2", "w1:1-4");
         later.add(5, "", "hello");
@@ -117,7 +117,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallACopyDivergedThatIsOnlyBehind() throws LedgerException {
+    void replicaThatIsOnlyBehindHasNotDiverged() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 10).end();
 
         StreamAudit audit = run.audit(run.replica("us_1", "w1:1-10"), run.replica("us_2", "w1:1-6"));
@@ -127,7 +127,7 @@ class AuditTest {
     }
 
     @Test
-    void findsAMessageThatNobodySent() throws LedgerException {
+    void findsMessagesThatWereNeverSent() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 3).end();
 
         StreamAudit audit = run.audit(run.replica("us_1", "w1:1-3", "w1:99", "w9:1"));
@@ -137,7 +137,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallAMessageUnexpectedThatWasSentAfterTheLedgerWasCutOff() throws LedgerException {
+    void messageSentAfterATruncatedLedgerIsNotUnexpected() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 3);
 
         StreamAudit audit = run.audit(run.replica("us_1", "w1:1-5"));
@@ -148,7 +148,7 @@ class AuditTest {
     }
 
     @Test
-    void tellsRecoveredFromUnknownAndRefused() throws LedgerException {
+    void unacknowledgedMessagesAreClassifiedAsRecoveredUnknownOrRefused() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 3);
         run.attempt("w1", 4).timeout("w1", 4);
         run.attempt("w1", 5).timeout("w1", 5);
@@ -196,7 +196,7 @@ class AuditTest {
     }
 
     @Test
-    void measuresASilenceThatNeverEnded() throws LedgerException {
+    void measuresAnAckGapThatNeverEnded() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG)
                 .acked("w1", 1, 10)
                 .pause(5000)
@@ -209,7 +209,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallOverwrittenValuesLost() throws LedgerException {
+    void overwrittenValuesAreNotLost() throws LedgerException {
         var run = new Ledgers(StreamKind.LATEST).acked("w1", 1, 10).end();
 
         StreamAudit kept = run.audit(run.replica("us_1", 7, "w1:7-10"));
@@ -222,7 +222,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallAValueLostThatAnOlderOneReplacedByComingLate() throws LedgerException {
+    void valueOverwrittenByADelayedOlderOneIsNotLost() throws LedgerException {
         var run = new Ledgers(StreamKind.LATEST)
                 .attempt("w1", 1)
                 .timeout("w1", 1)
@@ -237,7 +237,7 @@ class AuditTest {
     }
 
     @Test
-    void countsWhatAConsumerTookFromAQueueAsRead() throws LedgerException {
+    void messagesConsumedFromAQueueAreNotLost() throws LedgerException {
         var run = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
         run.ledger.add(new LedgerEntry.Taken(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
         run.ledger.add(new LedgerEntry.Taken(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
@@ -253,7 +253,7 @@ class AuditTest {
     }
 
     @Test
-    void callsNothingLostThatWasReplacedOrTakenAfterTheLedgerWasCutOff() throws LedgerException {
+    void messagesOverwrittenOrConsumedAfterATruncatedLedgerAreNotLost() throws LedgerException {
         var values = new Ledgers(StreamKind.LATEST).acked("w1", 1, 10);
         StreamAudit latest = values.audit(values.replica("us_1", 13, "w1:13-16"));
         assertThat(latest.lostMessages()).isZero();
@@ -267,7 +267,7 @@ class AuditTest {
     }
 
     @Test
-    void provesALossInSpiteOfACutOff() throws LedgerException {
+    void findsLossesDespiteATruncatedLedger() throws LedgerException {
         var values = new Ledgers(StreamKind.LATEST).acked("w1", 1, 10);
         assertLost(values.audit(values.replica("us_1", 6, "w1:6-9")), LossPosition.POSTFIX, "w1:10");
 
@@ -279,7 +279,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallValuesLostThatSomebodyElseReplaced() throws LedgerException {
+    void valuesOverwrittenByAnotherPublisherAreNotLost() throws LedgerException {
         var run = new Ledgers(StreamKind.LATEST).acked("w1", 1, 8).end();
         Readback replica = run.replica("us_1", 5, "w1:5-6");
         replica.add(9, "$KV.LOAD.w1-3", new Payload("run2", "w1", 3).text());
@@ -300,7 +300,7 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallLostWhatIsTakenFromAQueueAfterTheLoad() throws LedgerException {
+    void messagesConsumedAfterTheLoadAreUndetermined() throws LedgerException {
         var run = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
         run.ledger.add(new LedgerEntry.Floor(9, Ledgers.STREAM, "LOAD", 2));
         run.end();
@@ -312,7 +312,7 @@ class AuditTest {
     }
 
     @Test
-    void saysWhenNothingOfTheLoadIsHere() throws LedgerException {
+    void clusterWithoutAnyMessageOfTheRunIsRecognised() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4).end();
 
         AuditReport gone = run.report(Readback.ofDeletedStream(run.ledger), Map.of());
@@ -335,8 +335,8 @@ class AuditTest {
     }
 
     @Test
-    void doesNotCallLostWhatLimitsMayHaveDropped() throws LedgerException {
-        var run = new Ledgers(StreamKind.LOG, true).acked("w1", 1, 10).end();
+    void prefixThatLimitsMayHaveDroppedIsUndetermined() throws LedgerException {
+        var run = Ledgers.ofStreamWithLimits().acked("w1", 1, 10).end();
 
         StreamAudit audit = run.audit(run.replica("us_1", 4, "w1:4-8", "w1:10"));
         assertThat(audit.counts().undetermined()).isEqualTo(3);
@@ -347,7 +347,7 @@ class AuditTest {
     }
 
     @Test
-    void judgesNothingOfAStreamThatCannotBeRead() throws LedgerException {
+    void unreadableStreamMakesTheAuditInconclusive() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4).end();
 
         AuditReport report = run.report(null, Map.of());
@@ -374,7 +374,7 @@ class AuditTest {
             assertThat(audit.lost().get(loss))
                     .as("lost %s", loss)
                     .extracting(l -> l == null ? "" : l.list().toString())
-                    .isEqualTo(loss == where ? java.util.List.of(intervals).toString() : "[]");
+                    .isEqualTo(loss == where ? List.of(intervals).toString() : "[]");
         }
         assertThat(audit.hasViolation()).isTrue();
     }

@@ -1,27 +1,29 @@
 package io.stretchc.lab.ledger;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A made-up run with one stream and two writers, a message every ten milliseconds, each acknowledged a millisecond later. */
+/**
+ * Builds the ledger of a run with one stream and two writers. A message is sent every 10 ms, and acknowledged 1 ms
+ * later.
+ */
 final class Ledgers {
     static final long NANOS_PER_MILLI = 1_000_000;
     static final String STREAM = "LOAD_R3";
 
     final LedgerIndex ledger;
-    final List<Long> order = new ArrayList<>();
+
     private long clock;
     private long sequence;
 
     Ledgers(StreamKind kind) throws LedgerException {
-        this(kind, false);
+        this(kind, /* limited= */ false);
     }
 
-    Ledgers(StreamKind kind, boolean limited) throws LedgerException {
+    private Ledgers(StreamKind kind, boolean limited) throws LedgerException {
         ledger = new LedgerIndex(header(kind, limited));
     }
 
@@ -79,7 +81,10 @@ final class Ledgers {
         return replica(server, 1, messages);
     }
 
-    /** A copy of messages such as {@code w1:7} or {@code w1:1-9}, with sequences from one on. */
+    /**
+     * Creates a replica from messages such as {@code w1:7} or {@code w1:1-9}, with consecutive sequences from {@code
+     * first}.
+     */
     Readback replica(String server, long first, String... messages) {
         var content = new Readback(ledger, server);
         long nextSequence = first;
@@ -105,5 +110,9 @@ final class Ledgers {
         return Audit.of(
                 ledger,
                 List.of(new StreamCopies(STREAM, leader, List.of(others), new TreeMap<>(), new TreeMap<>(floors))));
+    }
+
+    static Ledgers ofStreamWithLimits() throws LedgerException {
+        return new Ledgers(StreamKind.LOG, /* limited= */ true);
     }
 }

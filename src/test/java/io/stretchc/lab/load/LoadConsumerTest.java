@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class LoadConsumerTest {
-    private static final LedgerSink NOWHERE = new LedgerSink() {
+    private static final LedgerSink DISCARDING_SINK = new LedgerSink() {
         @Override
         public void begin(Header header) {}
 
@@ -23,7 +23,7 @@ class LoadConsumerTest {
     };
 
     @Test
-    void aServerThatRefusesAtOnceIsNotAskedInALoop() {
+    void fetchThatFailsAtOnceIsRetriedOnlyAfterTheFetchTimeout() {
         var now = new AtomicLong();
         var fetchTimes = new ArrayList<Long>();
         var finishing = new AtomicBoolean(true);
@@ -32,7 +32,7 @@ class LoadConsumerTest {
                 "S",
                 "C",
                 refusing(now, fetchTimes),
-                NOWHERE,
+                DISCARDING_SINK,
                 now::get,
                 now::addAndGet,
                 finishing,

@@ -21,30 +21,26 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the load does with the answers that it gets. */
 class LoadTest {
-    private static final Duration LONG = Duration.ofMinutes(2);
+    private static final Duration LONG_DRAIN_TIMEOUT = Duration.ofMinutes(2);
 
-    /** In which a busy machine sends many more messages than a test needs. */
-    private static final Duration LENGTH = Duration.ofSeconds(2);
+    /** Long enough for even a busy machine to send many more messages than a test needs. */
+    private static final Duration LOAD_DURATION = Duration.ofSeconds(2);
 
     @TempDir
     Path home;
 
     @Test
-    void repeatsWhatIsNotAcknowledgedUntilItIs() throws Exception {
-        var transport = new ScriptedTransport(
-                StreamKind.LOG,
-                n -> n % 5 == 0
-                        ? Reply.REFUSED
-                        : n % 7 == 0 ? Reply.STORED_WITHOUT_RESPONSE : n % 11 == 0 ? Reply.NO_RESPONSE : Reply.STORED);
-
-        AuditReport report = run(transport, StreamKind.LOG, LENGTH, LONG);
+    void unacknowledgedMessagesAreRetriedUntilAcknowledged() throws Exception {
+        var transport = new ScriptedTransport(StreamKind.LOG, LoadTest::unreliableReply);
+        AuditReport report = run(transport, StreamKind.LOG, LOAD_DURATION, LONG_DRAIN_TIMEOUT);
 
         var audit = report.streams().get(0);
         assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.KEPT);
@@ -57,10 +53,10 @@ class LoadTest {
     }
 
     @Test
-    void neverHasTwoMessagesOfOneKeyOpen() throws Exception {
+    void valuesOfAKeyAreStoredInOrderDespiteRetries() throws Exception {
         var transport = new ScriptedTransport(StreamKind.LATEST, n -> n % 3 == 0 ? Reply.REFUSED : Reply.STORED);
 
-        run(transport, StreamKind.LATEST, LENGTH, LONG);
+        run(transport, StreamKind.LATEST, LOAD_DURATION, LONG_DRAIN_TIMEOUT);
 
         var last = new TreeMap<String, Long>();
         for (int i = 0; i < transport.stored().size(); i++) {
@@ -74,10 +70,10 @@ class LoadTest {
     }
 
     @Test
-    void doesNotFloodAStreamThatAnswersNothing() throws Exception {
+    void messagesInFlightAreLimitedWhileAStreamRefusesAll() throws Exception {
         var transport = new ScriptedTransport(StreamKind.LOG, n -> Reply.REFUSED);
 
-        AuditReport report = run(transport, StreamKind.LOG, LENGTH, Duration.ofSeconds(1));
+        AuditReport report = run(transport, StreamKind.LOG, LOAD_DURATION, Duration.ofSeconds(1));
 
         var audit = report.streams().get(0);
         assertThat(audit.counts().messages())
@@ -88,8 +84,8 @@ class LoadTest {
     }
 
     @Test
-    void countsWhyMessagesAreRefused() {
-        var one = new Counted(9, 0, 0, 9, 0, new TreeMap<>(java.util.Map.of("b", 4L, "a", 4L, "c", 1L)));
+    void refusalReasonsAreSummedAndTheMostFrequentIsFound() {
+        var one = new Counted(9, 0, 0, 9, 0, new TreeMap<>(Map.of("b", 4L, "a", 4L, "c", 1L)));
 
         assertThat(one.commonest()).contains("a");
         assertThat(one.plus(one).reasons()).containsEntry("c", 2L);
@@ -97,7 +93,7 @@ class LoadTest {
     }
 
     @Test
-    void endsInOrderWhenItIsStopped() throws Exception {
+    void stoppedLoadWritesACompleteLedger() throws Exception {
         Path file = home.resolve("ledger.jsonl");
         try (var ledger = LedgerFile.create(file)) {
             var load = load(
@@ -105,7 +101,7 @@ class LoadTest {
                     ledger,
                     StreamKind.QUEUE,
                     Duration.ofHours(1),
-                    LONG);
+                    LONG_DRAIN_TIMEOUT);
             var running = CompletableFuture.supplyAsync(() -> {
                 try {
                     return load.run(p -> ledger.flush());
@@ -117,9 +113,7 @@ class LoadTest {
 
             load.stop();
 
-            assertThat(java.util.Objects.requireNonNull(running.get().get("LOAD"))
-                            .acks())
-                    .isPositive();
+            assertThat(Objects.requireNonNull(running.get().get("LOAD")).acks()).isPositive();
         }
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         try (InputStream in = Files.newInputStream(file)) {
@@ -162,5 +156,15 @@ class LoadTest {
                 Duration.ofSeconds(60),
                 drain);
         return new Load(settings, transport, ledger, System::nanoTime, () -> Instant.parse("2026-01-31T12:00:00Z"));
+    }
+
+    private static Reply unreliableReply(int publishNumber) {
+        if (publishNumber % 5 == 0) {
+            return Reply.REFUSED;
+        }
+        if (publishNumber % 7 == 0) {
+            return Reply.STORED_WITHOUT_RESPONSE;
+        }
+        return publishNumber % 11 == 0 ? Reply.NO_RESPONSE : Reply.STORED;
     }
 }

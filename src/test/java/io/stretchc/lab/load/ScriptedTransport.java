@@ -14,14 +14,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A made-up cluster that answers as it is told: it is here for what the load does, and says nothing about NATS. */
+/** A fake cluster that responds according to a script. It tests the load, and does not model nats-server. */
 final class ScriptedTransport implements LoadTransport {
-    /** Decides what the nth sending to the stream is answered with. */
+    /** Chooses the reply to each publish, counted from 1. */
     interface Script {
         Reply to(int publishNumber);
     }
 
-    /** Ways to answer. */
+    /** What happens to a published message. */
     enum Reply {
         STORED,
         STORED_WITHOUT_RESPONSE,

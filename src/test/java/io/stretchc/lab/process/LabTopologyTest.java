@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What of a topology its lab keeps, and what it replaces. */
 class LabTopologyTest {
     private static final Path STORES = Path.of("/lab/stores");
 
@@ -41,7 +40,7 @@ class LabTopologyTest {
 
     @ParameterizedTest
     @MethodSource("topologies")
-    void nothingOfALabReachesOutOfTheMachine(Path file) throws Exception {
+    void labUsesOnlyLoopbackAddressesAndItsOwnStores(Path file) throws Exception {
         ResolvedTopology topology = Topologies.resolve(Files.readString(file));
 
         ResolvedTopology lab = lab(topology);
@@ -62,9 +61,8 @@ class LabTopologyTest {
                 .noneMatch(t -> t.contains("0.0.0.0") || t.contains("cert_file"));
     }
 
-    /** So nothing else changes when the topology declares it as the server. */
     @Test
-    void aReplacementKeepsItsPlaceWhenItIsDeclared() throws Exception {
+    void replacementKeepsItsPortsAndStoreWhenDeclaredAsAServer() throws Exception {
         ResolvedTopology before = Topologies.resolve(Topologies.STRETCH);
         ResolvedTopology after =
                 Topologies.resolve(Topologies.STRETCH.replace("name: us_1,", "name: us_1, generation: 1,"));
@@ -102,7 +100,7 @@ class LabTopologyTest {
     }
 
     @Test
-    void aGatewayLeadsToAnotherLabOnly() throws Exception {
+    void gatewayIsKeptOnlyIfItLeadsToThisMachine() throws Exception {
         String gateway = "gateway: { clusters: [{ name: APAC, hosts: [\"127.0.0.1:7222\"] }] }\n";
         ResolvedTopology here = Topologies.resolve(Topologies.STRETCH + gateway);
         ResolvedTopology elsewhere =
@@ -110,19 +108,20 @@ class LabTopologyTest {
 
         assertThat(lab(here).backbone().gateway()).isEqualTo(here.backbone().gateway());
         assertThat(lab(elsewhere).backbone().gateway()).isNull();
-        assertThat(LabTopology.describeOmissions(here, false)).noneMatch(note -> note.startsWith("Gateways"));
-        assertThat(LabTopology.describeOmissions(here, true))
+        assertThat(LabTopology.describeOmissions(here, Networking.LOOPBACK))
+                .noneMatch(note -> note.startsWith("Gateways"));
+        assertThat(LabTopology.describeOmissions(here, Networking.NAMESPACES))
                 .anyMatch(note -> note.startsWith("Gateways are left out"));
-        assertThat(LabTopology.describeOmissions(elsewhere, false))
+        assertThat(LabTopology.describeOmissions(elsewhere, Networking.LOOPBACK))
                 .anyMatch(note -> note.startsWith("Gateways are left out"));
     }
 
     @Test
-    void mqttIsLeftOutSinceAllServersWouldHaveOnePort() throws Exception {
+    void mqttIsOmittedWithANote() throws Exception {
         ResolvedTopology topology = Topologies.resolve(
                 Topologies.STRETCH.replace("defaults:\n", "defaults:\n  extra: { mqtt: { port: 1883 } }\n"));
 
-        assertThat(LabTopology.describeOmissions(topology, false))
+        assertThat(LabTopology.describeOmissions(topology, Networking.LOOPBACK))
                 .anyMatch(note -> note.startsWith("MQTT is left out"));
         assertThat(new ConfigCompiler(Topologies.templates())
                         .compile(lab(topology)).stream().map(ConfigFile::text))
@@ -131,7 +130,7 @@ class LabTopologyTest {
 
     @ParameterizedTest
     @MethodSource("topologies")
-    void whatARecoveryDependsOnStays(Path file) throws Exception {
+    void labKeepsNamesTagsLimitsAndRoutes(Path file) throws Exception {
         ResolvedTopology topology = Topologies.resolve(Files.readString(file));
 
         ResolvedTopology lab = lab(topology);
@@ -147,7 +146,7 @@ class LabTopologyTest {
                             .map(s -> s.name() + " " + s.role() + " " + s.site() + " " + s.tags() + " " + s.limits()
                                     + " " + s.syncInterval())
                             .toList());
-            // not those of replacements and stand-ins, which have the addresses of servers
+            // Replacements and stand-ins add no routes, because they have the addresses of servers.
             assertThat(after.routes())
                     .hasSameSizeAs(before.routes())
                     .isSubsetOf(after.servers().stream().map(ServerModel::route).toList());
@@ -160,7 +159,7 @@ class LabTopologyTest {
 
     @ParameterizedTest
     @MethodSource("topologies")
-    void everyAccountLetsTheLabInAndNoPasswordIsWrittenDown(Path file) throws Exception {
+    void everyAccountHasALabUserAndNoFileHasAPlainPassword(Path file) throws Exception {
         ResolvedTopology lab = lab(Topologies.resolve(Files.readString(file)));
 
         for (ClusterModel cluster : lab.clusters()) {

@@ -20,10 +20,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** An audit as people and as machines read it. */
 class AuditRenderingTest {
     @Test
-    void saysWhatIsLostAndWhoContradictsWhom() throws Exception {
+    void textListsLostMessagesAndDivergedReplicas() throws Exception {
         assertThat(AuditText.of(report(), Screen.FILE)).isEqualTo("""
                 4 acknowledged messages are lost; a promise was broken.
 
@@ -44,7 +43,7 @@ class AuditRenderingTest {
     }
 
     @Test
-    void saysWhichPromiseWasBroken() throws Exception {
+    void textNamesEachViolatedGuarantee() throws Exception {
         var header = new Header(
                 "run1",
                 Instant.parse("2026-01-31T12:00:00Z"),
@@ -82,7 +81,7 @@ class AuditRenderingTest {
     }
 
     @Test
-    void tellsMachinesTheSame() throws Exception {
+    void jsonHasTheVerdictAndTheFindings() throws Exception {
         String text = AuditView.json(report());
         JsonNode json = new ObjectMapper().readTree(text);
 
