@@ -234,7 +234,8 @@ public final class ApplyRun {
 
     /** Returns whether the steps done so far may have changed the cluster; copying stores changes nothing. */
     private boolean touched(Progress progress) {
-        return plan.steps().stream().anyMatch(s -> s.action().copies().isEmpty() && progress.called(s.id()));
+        return progress.hasAnyRepair()
+                || plan.steps().stream().anyMatch(s -> s.action().copies().isEmpty() && progress.called(s.id()));
     }
 
     private ExitCode carryOut(

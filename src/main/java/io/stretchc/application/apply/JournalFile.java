@@ -218,7 +218,10 @@ public final class JournalFile implements AutoCloseable {
      * Entries that only report what happened: no call follows from them, and a run that does not find them looks again. They reach the disk together with the next entry that announces a call.
      */
     private static boolean tells(Entry entry) {
-        return entry instanceof Entry.Begin || entry instanceof Entry.Reply || entry instanceof Entry.Done;
+        return entry instanceof Entry.Begin
+                || entry instanceof Entry.Reply
+                || entry instanceof Entry.RepairReply
+                || entry instanceof Entry.Done;
     }
 
     /** Writes the last entry of a run that stops, if possible; no entry is written after it. */

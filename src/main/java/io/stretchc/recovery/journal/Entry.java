@@ -94,6 +94,24 @@ public sealed interface Entry {
             @JsonProperty("detail") @Key(mayBeEmpty = true) String detail)
             implements Entry {}
 
+    /** A repair is about to make a call on behalf of a step. This does not count as a {@link Call} of that step. */
+    @JsonTypeName("repair_call")
+    record RepairCall(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("step") StepId step,
+            @JsonProperty("repair") RepairKind repair,
+            @JsonProperty("detail") @Key(mayBeEmpty = true) String detail)
+            implements Entry {}
+
+    /** The result of a repair's call. Like {@link Reply}, it is informational. */
+    @JsonTypeName("repair_reply")
+    record RepairReply(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("step") StepId step,
+            @JsonProperty("repair") RepairKind repair,
+            @JsonProperty("detail") @Key(mayBeEmpty = true) String detail)
+            implements Entry {}
+
     /** The first chunk of a backup is about to be sent. From here on, the stream may hold a part of the backup. */
     @JsonTypeName("send")
     record Send(

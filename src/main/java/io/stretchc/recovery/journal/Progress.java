@@ -22,6 +22,7 @@ public final class Progress {
     private final Map<SiteName, Entry.Attested> attested = new HashMap<>();
     private final Set<StepId> skipped = new LinkedHashSet<>();
     private final List<Entry.ConsumerSaved> savedConsumers = new ArrayList<>();
+    private final Map<StepId, Set<RepairKind>> repairsByStep = new HashMap<>();
     private int runs;
 
     /** Creates the progress of a plan that has not begun. */
@@ -42,6 +43,9 @@ public final class Progress {
         }
         if (entry instanceof Entry.Done done && done.how().isSkipped()) {
             skipped.add(done.step());
+        }
+        if (entry instanceof Entry.RepairCall call) {
+            repairsByStep.computeIfAbsent(call.step(), step -> new HashSet<>()).add(call.repair());
         }
         if (entry instanceof Entry.ConsumerSaved saved) {
             savedConsumers.add(saved);
@@ -112,7 +116,7 @@ public final class Progress {
         return hasEntry(step, Entry.Done.class);
     }
 
-    /** Returns whether a call of the step was made or announced. */
+    /** Returns whether the step's own call was made or announced. Repairs do not count. */
     public boolean called(StepId step) {
         return hasEntry(step, Entry.Call.class);
     }
@@ -122,9 +126,19 @@ public final class Progress {
         return hasEntry(step, Entry.Send.class);
     }
 
-    /** Returns whether any call was made or announced; before that, nothing can have changed. */
+    /** Returns whether any call of a step or a repair was made or announced; before that, nothing can have changed. */
     public boolean anyCalled() {
-        return last.containsKey(Entry.Call.class);
+        return last.containsKey(Entry.Call.class) || hasAnyRepair();
+    }
+
+    /** Returns whether this repair was begun on behalf of the step. */
+    public boolean hasRepair(StepId step, RepairKind repair) {
+        return repairsByStep.getOrDefault(step, Set.of()).contains(repair);
+    }
+
+    /** Returns whether any repair was begun. */
+    public boolean hasAnyRepair() {
+        return !repairsByStep.isEmpty();
     }
 
     public StepState state(StepId step) {

@@ -9,9 +9,6 @@ import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.Member;
-import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -19,7 +16,6 @@ import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.JetStreamApi.Response;
@@ -52,7 +48,6 @@ import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UpgradeServer;
-import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +62,7 @@ import java.util.stream.Collectors;
  *
  * @param declared the streams that the topology declares
  * @param preferredLeaders for each stream, the servers to which the plan moves its leader in the end
+ * @param streamsBlockedByMove where a move records whether its update was rejected because of an earlier move
  * @param sending is notified before the content of a backup is sent
  */
 record ActionCalls(
@@ -75,10 +71,9 @@ record ActionCalls(
         ServerVersion version,
         List<StreamSpec> declared,
         Map<StreamId, List<ServerName>> preferredLeaders,
-        Set<ServerName> lostServers,
+        Set<StreamId> streamsBlockedByMove,
         ClusterSnapshot snapshot,
-        Cluster.Sending sending,
-        ConsumerRepairs consumerRepairs)
+        Cluster.Sending sending)
         implements Action.Visitor<Optional<Call>> {
     private static final String SERVER_REMOVE_SUBJECT = "$JS.API.SERVER.REMOVE";
     private static final Duration CANCEL_MOVE_TIMEOUT = Duration.ofSeconds(15);
@@ -98,7 +93,7 @@ record ActionCalls(
         return new JetStreamApi(cluster);
     }
 
-    private StreamUpdater updater() {
+    StreamUpdater updater() {
         return new StreamUpdater(api(), snapshot);
     }
 
@@ -135,47 +130,9 @@ record ActionCalls(
         return Optional.empty();
     }
 
-    /**
-     * A stream that moves waits for its consumers (2.10.27). One whose only replica was on a server that is gone for good has lost its position, and never has a leader again: it is created anew.
-     */
     @Override
     public Optional<Call> awaitStream(AwaitStream action) {
-        List<ConsumerState> stuck = action.stream().in(snapshot).stream()
-                .flatMap(s -> s.consumers().stream())
-                .filter(c -> c.durable() && c.replicas() == 1 && c.members().size() > 1)
-                .filter(c -> c.members().stream().anyMatch(m -> m.name() != null && lostServers.contains(m.name())))
-                .filter(c -> c.away(this::isReachable))
-                .toList();
-        return consumerRepairs
-                .finish(action.stream(), snapshot)
-                .or(() -> stuck.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(consumerRepairs.recreate(action.stream(), stuck)));
-    }
-
-    /** Sends the settings of a stream without a leader as they are, if enough of its members answer. */
-    Optional<Call> tellMembers(StreamId stream) {
-        return stream.in(snapshot)
-                .filter(s -> s.now().leader() == null
-                        && s.members().stream().filter(this::isReachable).count()
-                                >= Quorum.of(s.members().size()))
-                .flatMap(s -> updater().update(stream, "as it is", has -> has));
-    }
-
-    private boolean isReachable(Member member) {
-        return snapshot.members().stream().anyMatch(s -> s.peer().equals(member.peer()));
-    }
-
-    /** Gives consumers that nobody leads, or that lack replicas, groups of one member, and then new groups: their positions stay. */
-    Optional<Call> leadConsumers(StreamId stream) {
-        List<ConsumerState> stuck = stream.in(snapshot).stream()
-                .flatMap(s -> s.consumers().stream())
-                .filter(c -> c.leaderless(this::isReachable)
-                        || c.lacks(stream.in(snapshot).orElseThrow().members().size()))
-                .toList();
-        return stuck.isEmpty() || consumerRepairs.isPending(stream)
-                ? Optional.empty()
-                : Optional.of(consumerRepairs.rescale(stream, stuck));
+        return Optional.empty();
     }
 
     @Override
@@ -335,26 +292,31 @@ record ActionCalls(
 
     @Override
     public Optional<Call> moveStream(MoveStream action) {
-        StreamId id = action.stream();
-        String cancel = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE." + id.account() + "." + id.name();
-        var moving = new AtomicBoolean();
+        StreamId stream = action.stream();
         return updater()
                 .update(
-                        id,
+                        stream,
                         "placement " + Messages.all(action.tags()),
-                        config -> StreamRequest.placed(config, action.tags(), recordsFormerPlacement(id)),
-                        response -> moving.set(response.hasError(ErrorCode.STREAM_MOVE_IN_PROGRESS)))
-                .map(update -> new Call(update.detail(), update.again(), () -> {
-                    Reply reply = update.making().make();
-                    if (!moving.get()
-                            || id.in(snapshot)
-                                    .filter(s -> comesBack(s, action.tags()))
-                                    .isEmpty()) {
-                        return reply;
-                    }
-                    Response response = api().request(SYSTEM_ACCOUNT, cancel, "", CANCEL_MOVE_TIMEOUT);
-                    return response.isSuccess() ? update.making().make() : response.toReply();
-                }));
+                        config -> StreamRequest.placed(config, action.tags(), recordsFormerPlacement(stream)),
+                        response -> recordMoveResponse(stream, response));
+    }
+
+    private void recordMoveResponse(StreamId stream, Response response) {
+        if (response.hasError(ErrorCode.STREAM_MOVE_IN_PROGRESS)) {
+            streamsBlockedByMove.add(stream);
+        } else {
+            streamsBlockedByMove.remove(stream);
+        }
+    }
+
+    /** Creates the call that cancels the move of a stream. Only a repair makes it. */
+    Call cancelMove(StreamId stream) {
+        String subject = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE." + stream.account() + "." + stream.name();
+        return new Call(
+                subject,
+                Duration.ZERO,
+                () -> api().request(SYSTEM_ACCOUNT, subject, "", CANCEL_MOVE_TIMEOUT)
+                        .toReply());
     }
 
     @Override
@@ -370,26 +332,6 @@ record ActionCalls(
     private boolean recordsFormerPlacement(StreamId stream) {
         return StreamHome.noted(
                 findDeclared(stream).filter(s -> s.placement() != null).isPresent(), version);
-    }
-
-    /**
-     * Returns whether a stream that is being moved is to go back to where it comes from, and its move cannot end, since it leads to
-     * servers that are gone. Then that move is cancelled. Up to 2.14 this keeps the members which the move was to replace,
-     * and fills up with any others (2.10.27, 2.12.15, 2.14.10), so these must be a majority. A move that can end is left
-     * alone: its consumers may have moved already, and would begin anew (2.12.15).
-     */
-    private boolean comesBack(StreamState stream, List<String> wanted) {
-        int replicas = stream.config().replicas();
-        List<ServerState> answering = stream.members().stream()
-                .flatMap(m -> Optional.ofNullable(m.name()).flatMap(snapshot::server).stream())
-                .toList();
-        return stream.members().size() > Math.max(replicas, answering.size())
-                && answering.stream()
-                                .filter(s ->
-                                        !Tag.matches(s.tags(), stream.config().placementTags())
-                                                && Tag.matches(s.tags(), wanted))
-                                .count()
-                        >= Quorum.of(replicas);
     }
 
     /** Deletes and creates a stream that has no replica left: no update ever brings such a stream back. */

@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,6 +49,8 @@ final class ApplySession {
     final UnplannedLosses unplannedLosses;
     final DeletedStreams deletedStreams;
     final ConsumerRepairs consumerRepairs;
+    /** The streams whose last update was rejected because they are being moved. The threads of calls update it. */
+    final Set<StreamId> streamsBlockedByMove = ConcurrentHashMap.newKeySet();
     /** For each stream, the servers to which the plan moves its leader in the end. */
     private final Map<StreamId, List<ServerName>> preferredLeaders = new HashMap<>();
 
@@ -138,18 +141,22 @@ final class ApplySession {
                 .toList();
     }
 
-    ActionCalls actionCalls(ClusterSnapshot seen, Cluster.Sending sending) {
+    /** Returns the calls for a snapshot, for a caller that restores no backup. */
+    ActionCalls actionCalls(ClusterSnapshot snapshot) {
+        return actionCalls(snapshot, () -> {});
+    }
+
+    ActionCalls actionCalls(ClusterSnapshot snapshot, Cluster.Sending sending) {
         List<StreamSpec> declared = setup.topology().source().streams();
         return new ActionCalls(
                 setup.cluster(),
                 setup.driver(),
-                setup.plan().version(),
+                plan().version(),
                 declared,
                 preferredLeaders,
-                permanentlyLostServers(),
-                seen,
-                sending,
-                consumerRepairs);
+                streamsBlockedByMove,
+                snapshot,
+                sending);
     }
 
     Set<ServerName> permanentlyLostServers() {

@@ -5,4 +5,6 @@ package io.stretchc.recovery.run;
  *
  * @param lastReply the text of the latest reply; empty before the first
  */
-record CallStatus(boolean hasCalled, boolean isInFlight, String lastReply) {}
+record CallStatus(boolean hasCalled, boolean isInFlight, String lastReply) {
+    static final CallStatus NONE = new CallStatus(/* hasCalled= */ false, /* isInFlight= */ false, "");
+}

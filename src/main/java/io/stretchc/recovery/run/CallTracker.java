@@ -6,16 +6,18 @@ import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the calls of one step, one at a time and on another thread. It journals each call before making it, collects
+ * Makes the calls of one step or one repair, one at a time and on another thread. It journals each call before making it, collects
  * the reply, and decides when the next attempt is due.
  */
 final class CallTracker {
@@ -35,6 +37,9 @@ final class CallTracker {
 
     private final ApplySession session;
     private final Step step;
+    /** The repair whose calls these are; null if they are the step's own. */
+    private final @Nullable RepairRule repair;
+
     private @Nullable Call lastCall;
     private @Nullable CompletableFuture<Call.Reply> pendingReply;
     private boolean succeeded;
@@ -43,13 +48,21 @@ final class CallTracker {
     private Duration backoff = INITIAL_BACKOFF;
     private String lastReply = "";
 
-    CallTracker(ApplySession session, Step step) {
+    private CallTracker(ApplySession session, Step step, @Nullable RepairRule repair) {
+        this.repair = repair;
         this.session = session;
         this.step = step;
         boolean mayHaveCreatedStream = createsStream() && session.progress.called(step.id());
         scheduleNextAttempt(mayHaveCreatedStream ? STREAM_LISTING_DELAY : Duration.ZERO);
     }
 
+    static CallTracker forStep(ApplySession session, Step step) {
+        return new CallTracker(session, step, null);
+    }
+
+    static CallTracker forRepair(ApplySession session, Step step, RepairRule repair) {
+        return new CallTracker(session, step, repair);
+    }
     /** Returns whether a call was made in this run. */
     boolean hasCalled() {
         return lastCall != null;
@@ -133,7 +146,7 @@ final class CallTracker {
             scheduleNextAttempt(min(lastCall.again(), backoff));
             backoff = min(backoff.multipliedBy(2), MAX_BACKOFF);
         } else {
-            handlePermanentFailure(reply);
+            handlePermanentFailure(lastCall, reply);
         }
     }
 
@@ -146,7 +159,11 @@ final class CallTracker {
         }
     }
 
-    private void handlePermanentFailure(Call.Reply reply) throws ApplyFailure {
+    private void handlePermanentFailure(Call call, Call.Reply reply) throws ApplyFailure {
+        if (repair != null && repair.isBestEffort()) {
+            scheduleNextAttempt(call.again());
+            return;
+        }
         permanentFailures++;
         scheduleNextAttempt(Duration.ZERO);
         if (usesDriver() || permanentFailures >= MAX_PERMANENT_FAILURES) {
@@ -157,19 +174,25 @@ final class CallTracker {
     }
 
     private Entry callEntry(String detail) {
-        return new Entry.Call(session.clock().now(), step.id(), detail);
+        Instant now = session.clock().now();
+        return repair == null
+                ? new Entry.Call(now, step.id(), detail)
+                : new Entry.RepairCall(now, step.id(), repair.policy().kind(), detail);
     }
 
     private Entry replyEntry(String text) {
-        return new Entry.Reply(session.clock().now(), step.id(), text);
+        Instant now = session.clock().now();
+        return repair == null
+                ? new Entry.Reply(now, step.id(), text)
+                : new Entry.RepairReply(now, step.id(), repair.policy().kind(), text);
     }
 
     private boolean createsStream() {
-        return step.action().is(CREATES);
+        return repair == null && step.action().is(CREATES);
     }
 
     private boolean usesDriver() {
-        return step.action().is(NEEDS_DRIVER);
+        return repair == null ? step.action().is(NEEDS_DRIVER) : repair.policy().kind() == RepairKind.RESTART_SERVER;
     }
 
     private void scheduleNextAttempt(Duration delay) {

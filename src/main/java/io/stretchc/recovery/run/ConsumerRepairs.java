@@ -6,8 +6,10 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
@@ -17,8 +19,10 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Creates the calls of the consumer repairs, which take two requests: the first scales a durable consumer down or
@@ -80,19 +84,48 @@ final class ConsumerRepairs {
     }
 
     /** Returns whether a consumer of the stream may still lack its configuration. */
-    boolean isPending(@Nullable StreamId stream) {
+    boolean isPending(StreamId stream) {
         return pending.stream().anyMatch(saved -> saved.stream().equals(stream));
     }
 
-    /** Creates the call that finishes a pending repair of a consumer of this stream; empty if there is none. */
-    Optional<Call> finish(StreamId stream, ClusterSnapshot seen) {
+    /** Creates the call that scales a consumer of this stream back up; empty if no such repair is pending. */
+    Optional<Call> finishRescale(StreamId stream, ClusterSnapshot snapshot) {
+        return finishFirst(
+                stream, snapshot, saved -> findExisting(saved, snapshot).isPresent());
+    }
+
+    /** Creates the call that creates a deleted consumer of this stream again; empty if no such repair is pending. */
+    Optional<Call> finishRecreation(StreamId stream, ClusterSnapshot snapshot) {
+        return finishFirst(
+                stream, snapshot, saved -> findExisting(saved, snapshot).isEmpty());
+    }
+
+    private Optional<Call> finishFirst(StreamId stream, ClusterSnapshot snapshot, Predicate<SavedConsumer> filter) {
         return pending.stream()
-                .filter(saved -> saved.stream().equals(stream))
+                .filter(saved -> saved.stream().equals(stream) && filter.test(saved))
                 .findFirst()
                 .map(saved -> new Call(
                         "restore the configuration of the consumer " + Messages.of(saved.name()),
                         RETRY_INTERVAL,
-                        () -> finish(saved, seen)));
+                        () -> finish(saved, snapshot)));
+    }
+
+    /**
+     * Finds the durable consumers of a stream whose only replica was on a lost server. While the stream moves, such a
+     * consumer has a second, empty peer, and no quorum.
+     */
+    static List<ConsumerState> findLost(StreamId stream, ClusterSnapshot snapshot, Set<ServerName> lostServers) {
+        Set<String> reachablePeerIds =
+                snapshot.members().stream().map(ServerState::peer).collect(Collectors.toSet());
+        return stream.in(snapshot).stream()
+                .flatMap(state -> state.consumers().stream())
+                .filter(consumer -> consumer.durable()
+                        && consumer.replicas() == 1
+                        && consumer.members().size() > 1)
+                .filter(consumer -> consumer.members().stream()
+                        .anyMatch(peer -> peer.name() != null && lostServers.contains(peer.name())))
+                .filter(consumer -> consumer.away(peer -> reachablePeerIds.contains(peer.peer())))
+                .toList();
     }
 
     /** A consumer that still exists needs only its replica count: the server has its other values, unredacted. */

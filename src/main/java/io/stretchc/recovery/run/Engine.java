@@ -1,8 +1,6 @@
 package io.stretchc.recovery.run;
 
 import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
-import static io.stretchc.recovery.steps.Trait.LAPSES;
-import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -14,10 +12,6 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.MetaCondition.MetaLed;
-import io.stretchc.recovery.steps.MetaCondition.NoMetaLeader;
-import io.stretchc.recovery.steps.Peer;
-import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
@@ -27,15 +21,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,14 +40,14 @@ import org.slf4j.LoggerFactory;
  *   <li><b>Group them.</b> {@link ParallelGroup} puts the steps of different streams into chains that may run at the
  *       same time. Groups run one after the other.
  *   <li><b>Before each group,</b> check that no other run holds the cluster lock, and remove again any server that
- *       rejoined the meta group after its removal.
+ *       rejoined the meta group after its removal ({@link PlanRepairs}).
  *   <li><b>Poll until the group is done.</b> In each round:
  *       <ol>
  *         <li>Take a snapshot ({@link ClusterPoller}), and stop at any sign of split-brain ({@link SplitBrainGuard}).
  *         <li>Repeat finished steps whose effect has lapsed: a quorum rescue or a leader move.
  *         <li>Start waiting chains, within the limits on concurrent moves.
  *         <li>Advance the current step of each running chain ({@link StepExecution}). The step finishes, starts a
- *             repair, makes its call, waits, or stops the run.
+ *             repair ({@link RepairRule}), makes its call, waits, or stops the run.
  *         <li>Sleep until a call returns or the poll interval ends.
  *       </ol>
  *   <li><b>Finish.</b> Write {@link Entry.Finished} with the invariants that are still violated.
@@ -64,8 +55,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Resuming.</b> A run can be killed at any point. Every call is in the journal before it is made, and the next run
  * gets that journal as its {@link Progress}. It follows the same algorithm: an unfinished step begins again, is done at
- * once if its postconditions hold, and otherwise repeats its call, so every call must be safe to repeat. If the journal
- * is lost, {@link ObservedProgress} reconstructs one from the cluster.
+ * once if its postconditions hold, and otherwise repeats its call, so every call must be safe to repeat. A half-done
+ * repair is completed first. If the journal is lost, {@link ObservedProgress} reconstructs one from the cluster.
  *
  * <p><b>Threads.</b> All decisions are made on the thread that calls {@link #run}. Only calls run on the executor.
  */
@@ -80,15 +71,18 @@ public final class Engine {
 
     private static final Duration MAX_IDLE_POLL_INTERVAL = Duration.ofMillis(300);
     private static final Duration REPLY_CHECK_INTERVAL = Duration.ofMillis(5);
-    private static final Duration WAIT_REPORT_INTERVAL = Duration.ofSeconds(2);
+    /** How often the operator is told what the run is waiting for. */
+    static final Duration WAIT_REPORT_INTERVAL = Duration.ofSeconds(2);
 
     private final Setup setup;
     private final ApplySession session;
     private final SplitBrainGuard splitBrainGuard;
     private final ClusterPoller poller;
+    /** The chains of the current group that have started and are not done. */
+    private final List<StepChain> running = new ArrayList<>();
+
+    private final PlanRepairs planRepairs;
     private Duration pollingOverhead = Duration.ZERO;
-    private long repeatedAt;
-    private Optional<CompletableFuture<Call.Reply>> again = Optional.empty();
 
     /**
      * The plan, the collaborators and the limits of a run.
@@ -135,6 +129,7 @@ public final class Engine {
         this.splitBrainGuard =
                 new SplitBrainGuard(setup.plan(), setup.topology().backbone());
         this.poller = new ClusterPoller(session);
+        this.planRepairs = new PlanRepairs(session, poller, splitBrainGuard, running);
     }
 
     /**
@@ -155,7 +150,7 @@ public final class Engine {
                 if (group.changesCluster()) {
                     checkLock();
                 }
-                removeAgain();
+                planRepairs.repeatUndoneRemovals();
                 runGroup(group);
             }
         } finally {
@@ -212,7 +207,7 @@ public final class Engine {
     private void runGroup(ParallelGroup group) throws ApplyFailure, RecorderFault {
         var waiting = new ArrayDeque<>(
                 group.chainsInStartOrder(streamSizes(poller.latest()), fullyReplicatedStreams(poller.latest())));
-        var running = new ArrayList<StepChain>();
+
         var overhead = new OverheadMeter<StepChain>();
         var sinceGroupStart = new ElapsedTimer(session.clock());
         var sinceWaitReport = new ElapsedTimer(session.clock());
@@ -222,8 +217,8 @@ public final class Engine {
             var sinceRoundStart = new ElapsedTimer(session.clock());
             ClusterSnapshot snapshot = round == 0 ? poller.latest() : poller.observe();
             splitBrainGuard.check(snapshot, session.progress);
-            repeat(snapshot, running);
-            List<StepChain> advanced = advanceChains(waiting, running, snapshot);
+            planRepairs.repeatLapsedSteps(snapshot);
+            List<StepChain> advanced = advanceChains(waiting, snapshot);
 
             overhead.charge(advanced, sinceRoundStart.elapsed().plus(idleTime).toNanos());
             advanced.stream()
@@ -239,27 +234,27 @@ public final class Engine {
                 session.listener().waits(running.get(0).currentStep().describeWait(snapshot));
             }
             pollInterval = advanced.isEmpty() ? increase(pollInterval) : INITIAL_POLL_INTERVAL;
-            idleTime = sleepUntilReply(pollInterval, running);
+            idleTime = sleepUntilReply(pollInterval);
         }
     }
 
     /** Advances every chain once, and returns those that made progress. If none runs afterwards, none is waiting. */
-    private List<StepChain> advanceChains(Deque<List<Step>> waiting, List<StepChain> running, ClusterSnapshot snapshot)
+    private List<StepChain> advanceChains(Deque<List<Step>> waiting, ClusterSnapshot snapshot)
             throws ApplyFailure, RecorderFault {
         List<StepChain> alreadyRunning = List.copyOf(running);
-        var advanced = new ArrayList<>(startChains(waiting, running, snapshot));
+        var advanced = new ArrayList<>(startChains(waiting, snapshot));
         for (StepChain chain : alreadyRunning) {
             if (chain.advance(snapshot, poller.previous())) {
                 advanced.add(chain);
             }
         }
         running.removeIf(StepChain::isDone);
-        advanced.addAll(startChains(waiting, running, snapshot));
+        advanced.addAll(startChains(waiting, snapshot));
         return advanced;
     }
 
     /** Starts waiting chains within the limits of the setup, and returns them. One chain may always run. */
-    private List<StepChain> startChains(Deque<List<Step>> waiting, List<StepChain> running, ClusterSnapshot snapshot)
+    private List<StepChain> startChains(Deque<List<Step>> waiting, ClusterSnapshot snapshot)
             throws ApplyFailure, RecorderFault {
         var started = new ArrayList<StepChain>();
         Map<StreamId, Long> sizes = waiting.isEmpty() ? Map.of() : streamSizes(snapshot);
@@ -308,7 +303,7 @@ public final class Engine {
     }
 
     /** Sleeps until a call returns or the interval ends. Returns the time slept, or zero if a call returned. */
-    private Duration sleepUntilReply(Duration interval, List<StepChain> running) throws ApplyFailure {
+    private Duration sleepUntilReply(Duration interval) throws ApplyFailure {
         var slept = new ElapsedTimer(session.clock());
         while (slept.elapsed().compareTo(interval) < 0) {
             if (running.stream().anyMatch(chain -> chain.currentStep().hasReplyToCollect())) {
@@ -319,76 +314,5 @@ public final class Engine {
             poller.sleep(expectsReply ? REPLY_CHECK_INTERVAL : interval);
         }
         return slept.elapsed();
-    }
-
-    /**
-     * Repeats removals that did not last. A removed server that runs on is a member again after 53 to 301 s (2.15.1), and a
-     * stream that then gets a replica on it takes no more changes once the server is gone.
-     */
-    private void removeAgain() throws ApplyFailure, RecorderFault {
-        ClusterSnapshot now = poller.latest();
-        splitBrainGuard.check(now, session.progress);
-        for (Step step : setup.plan().steps()) {
-            Peer removed = step.action().leavesMetaGroup();
-            if (removed == null
-                    || !session.progress.done(step.id())
-                    || comesBack(removed, step)
-                    || !removed.listed(now)) {
-                continue;
-            }
-            String again = Messages.of(removed.name() == null ? removed.id() : removed.name())
-                    + " was removed by this plan, but is a member of the meta group again.";
-            if (!new MetaLed().holds(now)
-                    && setup.plan().steps().stream().noneMatch(s -> s.action().is(LAPSES))) {
-                throw ApplyFailure.stopped("""
-                        %s Too few members answer to remove it. Make a new plan, as after the loss: it continues from the
-                        present state.""", again);
-            }
-            session.write(new Entry.Note(setup.pace().now(), step.id(), again));
-            session.listener().say("  " + again + " It is removed again.");
-            runGroup(new ParallelGroup(List.of(List.of(step))));
-        }
-    }
-
-    /** Returns whether the plan itself makes the server a member again after its removal. */
-    private boolean comesBack(Peer removed, Step removal) {
-        List<Step> steps = setup.plan().steps();
-        return steps.subList(steps.indexOf(removal), steps.size()).stream()
-                .map(Step::action)
-                .flatMap(a -> Stream.concat(Stream.ofNullable(a.starts()), a.awaitedMembers().stream()))
-                .anyMatch(s -> s.peerId().equals(removed.id()));
-    }
-
-    /**
-     * Repeats what does not last: a rescue, if the survivors still have no majority by themselves, and the last move of each
-     * leader, if a step or the end of the plan needs it.
-     */
-    private void repeat(ClusterSnapshot now, List<StepChain> going) throws RecorderFault {
-        var last = new LinkedHashMap<Object, Step>(); // the meta leader has no stream
-        setup.plan().steps().stream()
-                .filter(s -> (s.action().is(LAPSES) || s.action().is(MOVES_LEADER)) && session.progress.done(s.id()))
-                .forEach(s -> last.put(s.action().is(LAPSES) ? "rescue" : Optional.ofNullable(s.action().stream()), s));
-        for (Step step : last.values()) {
-            boolean rescue = step.action().is(LAPSES);
-            boolean undone = rescue
-                    ? new NoMetaLeader().holds(now)
-                            && (now.meta().size() == 0
-                                    || now.members().size() < now.meta().majority())
-                    : going.stream().anyMatch(c -> c.currentStep().isBlockedBy(step.after(), now));
-            Repair repair = rescue ? Repair.RESCUE_AGAIN : Repair.LEAD_AGAIN;
-            if (undone
-                    && step.before().stream().allMatch(c -> c.holds(now))
-                    && again.map(CompletableFuture::isDone).orElse(true)
-                    && setup.pace().nanos() - repeatedAt > repair.after().toNanos()) {
-                repeat(step, now, repair.note());
-            }
-        }
-    }
-
-    private void repeat(Step step, ClusterSnapshot now, String why) throws RecorderFault {
-        repeatedAt = setup.pace().nanos();
-        session.listener().say("  " + why);
-        session.write(new Entry.Note(setup.pace().now(), step.id(), why));
-        again = step.action().accept(session.actionCalls(now, () -> {})).map(call -> session.submit(call, repeatedAt));
     }
 }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>If its result is observed, it is done. This comes first, so a step never repeats work that an interrupted run
  *       or the operator has already done.
- *   <li>If the cluster is stuck in a known way, it starts a repair.
+ *   <li>If the cluster is stuck in a known way, it starts a repair; see {@link RepairRule}. A repair does not change the state.
  *   <li>If its preconditions hold and an attempt is due, it makes its call.
  *   <li>Otherwise it waits, until the {@link StepWatchdog} stops the run.
  * </ol>
@@ -49,7 +49,7 @@ final class StepExecution {
     private final CallTracker consumerCreationCalls;
     private final ReloadVerifier reloadVerifier;
     private final StepWatchdog watchdog;
-    private final Repairs repairs;
+    private final RepairRunner repairs;
     private final ElapsedTimer sinceViolationsChanged;
     private ExecutionState state = ExecutionState.NEW;
     private List<String> violations = List.of();
@@ -61,11 +61,12 @@ final class StepExecution {
         this.session = session;
         this.step = step;
         this.conditions = new StepConditions(session, step);
-        this.calls = new CallTracker(session, step);
-        this.consumerCreationCalls = new CallTracker(session, step);
+        this.calls = CallTracker.forStep(session, step);
+        this.consumerCreationCalls = CallTracker.forStep(session, step);
         this.reloadVerifier = new ReloadVerifier(session, step.action());
         this.watchdog = new StepWatchdog(session, step, conditions, reloadVerifier);
-        this.repairs = new Repairs(session, step, calls, watchdog);
+        this.repairs = new RepairRunner(
+                session, new StepRepairs(session, step, conditions, watchdog, calls::hasCalled).rules());
         this.sinceViolationsChanged = new ElapsedTimer(session.clock());
         this.hasSentBackup = session.progress.sending(step.id());
     }
@@ -87,12 +88,12 @@ final class StepExecution {
     }
 
     boolean hasCallInFlight() {
-        return calls.isInFlight();
+        return calls.isInFlight() || repairs.status().isInFlight();
     }
 
     /** Returns whether a call has returned, so that the next {@link #advance} has something to do. */
     boolean hasReplyToCollect() {
-        return calls.hasReturned();
+        return calls.hasReturned() || repairs.hasReturned();
     }
 
     /**
@@ -135,6 +136,7 @@ final class StepExecution {
     private void collectReplies() throws ApplyFailure, RecorderFault {
         calls.collectReply();
         consumerCreationCalls.collectReply();
+        repairs.collectReply();
         if (state == ExecutionState.CALLING && !calls.isInFlight()) {
             transitionTo(ExecutionState.AWAITING_RESULT);
         }
@@ -164,18 +166,14 @@ final class StepExecution {
                 return;
             }
         }
+        if (state != ExecutionState.CALLING) {
+            repairs.startDueRepair(snapshot);
+        }
         if (isReadyToCall(snapshot)) {
             if (!checkUnplannedLosses(snapshot)) {
                 return;
             }
             call(snapshot);
-        }
-        repairs.look(
-                session.actionCalls(snapshot, this::recordSending),
-                snapshot,
-                calls.hasCalled() ? List.of() : conditions.unmetPreconditions(snapshot));
-        if (calls.isInFlight() && state != ExecutionState.CALLING) {
-            transitionTo(ExecutionState.CALLING);
         }
         session.deletedStreams.detect(conditions.awaited(snapshot, callStatus()), snapshot);
         watchdog.check(snapshot, callStatus());
@@ -188,7 +186,7 @@ final class StepExecution {
                 && !needsCall
                 && !runsOldConfiguration
                 && conditions.postconditionsHold(snapshot)
-                && !(step.action().awaitedReplicas() > 0 && session.consumerRepairs.isPending(step.action().stream()));
+                && !repairs.hasUnfinishedRepair(snapshot);
     }
 
     private void handleObservedResult() throws ApplyFailure, RecorderFault {
@@ -247,7 +245,9 @@ final class StepExecution {
     }
 
     private boolean isReadyToCall(ClusterSnapshot snapshot) {
-        return calls.isDue() && (conditions.preconditionsHold(snapshot) || isPartlyRestored(snapshot));
+        return calls.isDue()
+                && !repairs.isBusy()
+                && (conditions.preconditionsHold(snapshot) || isPartlyRestored(snapshot));
     }
 
     private void call(ClusterSnapshot snapshot) throws RecorderFault {
@@ -255,6 +255,7 @@ final class StepExecution {
         boolean hasItsEvidence = !conditions.hasPostconditions() && calls.hasSucceeded();
         if (call.isPresent() && !hasItsEvidence) {
             transitionTo(ExecutionState.CALLING);
+            repairs.restartDelays();
             calls.start(call.get());
         }
     }
@@ -385,7 +386,9 @@ final class StepExecution {
         return awaited + " (" + watchdog.describeTimeLeft(callStatus()) + ")";
     }
 
+    /** A step that has had no reply of its own reports that of its last repair. */
     private CallStatus callStatus() {
-        return calls.status();
+        String lastReply = calls.lastReply().isEmpty() ? repairs.status().lastReply() : calls.lastReply();
+        return new CallStatus(calls.hasCalled(), calls.isInFlight(), lastReply);
     }
 }

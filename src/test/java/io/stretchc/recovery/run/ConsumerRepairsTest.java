@@ -7,6 +7,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.World;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.steps.StreamId;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A repair that is cut off between its two requests is finished, by the same run or from the journal. */
@@ -74,7 +76,7 @@ class ConsumerRepairsTest {
                 healthy.servers(), healthy.meta(), List.of(foo.with(foo.members(), List.of(consumer), foo.now())));
 
         ConsumerRepairs next = startRun(account);
-        next.finish(FOO, seen).orElseThrow().making().make();
+        next.finishRescale(FOO, seen).orElseThrow().making().make();
 
         assertThat(account.requests).last().asString().contains("\"num_replicas\":3", "t0k3n");
         assertThat(next.isPending(FOO)).isFalse();
@@ -86,7 +88,7 @@ class ConsumerRepairsTest {
         startRun(account).recreate(FOO, CONSUMERS).making().make();
 
         Call.Reply reply = startRun(account)
-                .finish(FOO, World.healthy().look())
+                .finishRecreation(FOO, World.healthy().look())
                 .orElseThrow()
                 .making()
                 .make();
@@ -113,5 +115,21 @@ class ConsumerRepairsTest {
 
         assertThat(reply.good()).isFalse();
         assertThat(account.requests).isEmpty();
+    }
+
+    /** While its stream moves, the consumer has a second, empty peer and no leader, and blocks the move (2.10.27). */
+    @Test
+    void aConsumerIsLostOnlyIfItsSingleReplicaWasOnAPermanentlyLostServer() {
+        World world = World.healthy().killed("us_2");
+        world.stream("foo").consumerMembers = List.of("us_2", "emea_3");
+        world.stream("foo").consumerReplicas = 1;
+        Set<ServerName> lost = Set.of(new ServerName("us_2"));
+
+        assertThat(ConsumerRepairs.findLost(FOO, world.look(), lost))
+                .extracting(ConsumerState::name)
+                .containsExactly("dur");
+        assertThat(ConsumerRepairs.findLost(FOO, world.look(), Set.of())).isEmpty();
+        world.stream("foo").consumerReplicas = 3;
+        assertThat(ConsumerRepairs.findLost(FOO, world.look(), lost)).isEmpty();
     }
 }

@@ -627,7 +627,7 @@ class EngineTest {
 
     private static boolean restarted(SimulatedRun run, String server) {
         return run.cluster().journal.stream()
-                .anyMatch(e -> e instanceof Entry.Call c && c.detail().startsWith("restart `" + server + "`"));
+                .anyMatch(e -> e instanceof Entry.RepairCall c && c.detail().startsWith("restart `" + server + "`"));
     }
 
     /** Its disk was replaced after the plan was made. Nobody can elect a leader for the stream, so nothing refills it. */

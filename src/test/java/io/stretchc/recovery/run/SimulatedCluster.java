@@ -57,6 +57,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -99,6 +100,8 @@ public final class SimulatedCluster implements Cluster, Clock {
     UnaryOperator<ClusterSnapshot> shows = seen -> seen;
 
     Runnable beforeCall = () -> {};
+    /** Responds to a request, given its subject and payload, in place of the model; empty leaves it to the model. */
+    BiFunction<String, String, Optional<String>> intercept = (subject, payload) -> Optional.empty();
 
     /** Further streams of {@code APP} without a copy, which only a meta leader lists. */
     List<String> unlisted = List.of();
@@ -123,6 +126,9 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** What a server says to a request to reload; none when it does. */
     @Nullable
     String reloadFault;
+
+    /** The number of restarts that were not interrupted while the server was down. */
+    int completedRestarts;
 
     private World world;
     private Fault fault = Fault.NONE;
@@ -358,7 +364,12 @@ public final class SimulatedCluster implements Cluster, Clock {
         if (entry instanceof Entry.Call c && c.step().text().equals(suspendedBefore)) {
             nanos += LONG.toNanos();
         }
-        boolean counts = entry instanceof Entry.Call || entry instanceof Entry.Send || entry instanceof Entry.Done;
+        boolean counts = entry instanceof Entry.Call
+                || entry instanceof Entry.RepairCall
+                || entry instanceof Entry.ConsumerSaved
+                || entry instanceof Entry.ConsumerRestored
+                || entry instanceof Entry.Send
+                || entry instanceof Entry.Done;
         counted += counts ? 1 : 0;
         if (entry instanceof Entry.Done d) {
             log.add(() -> d.step() + ": " + told(d));
@@ -674,6 +685,7 @@ public final class SimulatedCluster implements Cluster, Clock {
                 happen(new ConfigureServer(
                         server, Objects.requireNonNull(written.get(server)), false)); // it reads its file
             }
+            completedRestarts++;
             return new Driver.Outcome.Acted("restarted");
         }
 
@@ -806,7 +818,9 @@ public final class SimulatedCluster implements Cluster, Clock {
                 if (loses(Fault.REQUESTS_ARE_LOST, what)) {
                     return new Reply.TimedOut();
                 }
-                Reply reply = replied(subject, payload);
+                Optional<String> intercepted = intercept.apply(subject, payload);
+                counted += intercepted.isPresent() ? 1 : 0;
+                Reply reply = intercepted.isPresent() ? new Reply.Answer(intercepted.get()) : replied(subject, payload);
                 return loses(Fault.REPLIES_ARE_LOST, what) ? new Reply.TimedOut() : reply;
             });
         }

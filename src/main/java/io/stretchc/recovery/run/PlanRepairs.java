@@ -1,0 +1,211 @@
+package io.stretchc.recovery.run;
+
+import static io.stretchc.recovery.steps.Trait.LAPSES;
+import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.MetaCondition.MetaLed;
+import io.stretchc.recovery.steps.MetaCondition.NoMetaLeader;
+import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.Repair;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The repairs that repeat a finished step whose effect did not last. {@link RepairRule} states their contract. */
+final class PlanRepairs {
+    private static final Duration REMOVAL_POLL_INTERVAL = Duration.ofMillis(300);
+
+    private final ApplySession session;
+    private final ClusterPoller poller;
+    private final SplitBrainGuard splitBrainGuard;
+    private final List<StepChain> runningChains;
+
+    /** Separate runners, so that a leader move never delays a rescue. */
+    private final List<RepairRunner> lapseRunners;
+
+    /** {@code runningChains} is the engine's live list, which this class only reads. */
+    PlanRepairs(
+            ApplySession session,
+            ClusterPoller poller,
+            SplitBrainGuard splitBrainGuard,
+            List<StepChain> runningChains) {
+        this.session = session;
+        this.poller = poller;
+        this.splitBrainGuard = splitBrainGuard;
+        this.runningChains = runningChains;
+        this.lapseRunners = List.of(
+                new RepairRunner(session, List.of(new RepeatRescueRule())),
+                new RepairRunner(session, List.of(new RepeatLeaderMoveRule())));
+    }
+
+    /** Starts another rescue or leader move if one is due. It does not wait for the result. */
+    void repeatLapsedSteps(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
+        for (RepairRunner runner : lapseRunners) {
+            runner.collectReply();
+            runner.startDueRepair(snapshot);
+        }
+    }
+
+    /**
+     * Removes again the servers that rejoined the meta group after their removal, and waits until they are gone. No step
+     * may run before that: a stream that gets a replica on such a server accepts no more changes once the server stops.
+     */
+    void repeatUndoneRemovals() throws ApplyFailure, RecorderFault {
+        ClusterSnapshot snapshot = poller.latest();
+        splitBrainGuard.check(snapshot, session.progress);
+        for (Step step : session.plan().steps()) {
+            Peer peer = step.action().leavesMetaGroup();
+            if (peer != null
+                    && session.progress.done(step.id())
+                    && peer.listed(snapshot)
+                    && !isReadmittedByPlan(peer, step)) {
+                repeatRemoval(step, peer);
+            }
+        }
+    }
+
+    private boolean isReadmittedByPlan(Peer peer, Step removal) {
+        List<Step> steps = session.plan().steps();
+        return steps.subList(steps.indexOf(removal), steps.size()).stream()
+                .map(Step::action)
+                .flatMap(action -> Stream.concat(Stream.ofNullable(action.starts()), action.awaitedMembers().stream()))
+                .anyMatch(server -> server.peerId().equals(peer.id()));
+    }
+
+    /** Polls until the removal's postconditions hold again, within the timeout of its step. */
+    private void repeatRemoval(Step removal, Peer peer) throws ApplyFailure, RecorderFault {
+        String rejoined = Messages.of(peer.name() == null ? peer.id() : peer.name())
+                + " was removed by this plan, but is a member of the meta group again.";
+        if (!new MetaLed().holds(poller.latest()) && stepsWith(LAPSES).isEmpty()) {
+            throw ApplyFailure.stopped("""
+                    %s Too few members answer to remove it. Make a new plan, as after the loss: it continues from the
+                    present state.""", rejoined);
+        }
+        session.note(removal, rejoined + " It is removed again.");
+        var conditions = new StepConditions(session, removal);
+        var watchdog = new StepWatchdog(session, removal, conditions, new ReloadVerifier(session, removal.action()));
+        var runner = new RepairRunner(session, List.of(new RepeatRemovalRule(removal, conditions)));
+        var sinceWaitReport = new ElapsedTimer(session.clock());
+        ClusterSnapshot snapshot = poller.latest();
+        while (runner.hasUnfinishedRepair(snapshot) || !conditions.postconditionsHold(snapshot)) {
+            repeatLapsedSteps(snapshot);
+            runner.startDueRepair(snapshot);
+            watchdog.check(snapshot, runner.status());
+            if (sinceWaitReport.exceeds(Engine.WAIT_REPORT_INTERVAL)) {
+                sinceWaitReport.restart();
+                session.listener()
+                        .waits(watchdog.describeWait(snapshot, runner.status()) + " ("
+                                + watchdog.describeTimeLeft(runner.status()) + ")");
+            }
+            poller.sleep(REMOVAL_POLL_INTERVAL);
+            snapshot = poller.observe();
+            splitBrainGuard.check(snapshot, session.progress);
+            runner.collectReply();
+        }
+    }
+
+    private List<Step> stepsWith(Trait trait) {
+        return session.plan().steps().stream()
+                .filter(step -> step.action().is(trait))
+                .toList();
+    }
+
+    /** Returns the call of a finished step if its preconditions hold again, to be repeated at most once per interval. */
+    private Optional<RepairRule.Request> repeat(Step step, ClusterSnapshot snapshot, Duration interval) {
+        if (!step.before().stream().allMatch(condition -> condition.holds(snapshot))) {
+            return Optional.empty();
+        }
+        return step.action()
+                .accept(session.actionCalls(snapshot))
+                .map(call -> new RepairRule.Request(step, new Call(call.detail(), interval, call.making())));
+    }
+
+    /** Removes a server again. A removed server that keeps running rejoins after 53 to 301 s (2.15.1). */
+    private final class RepeatRemovalRule implements RepairRule {
+        private final Step removal;
+        private final StepConditions conditions;
+
+        RepeatRemovalRule(Step removal, StepConditions conditions) {
+            this.removal = removal;
+            this.conditions = conditions;
+        }
+
+        @Override
+        public Policy policy() {
+            return Policy.immediate(RepairKind.REPEAT_REMOVAL, null);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            if (conditions.postconditionsHold(snapshot) || !conditions.preconditionsHold(snapshot)) {
+                return Optional.empty();
+            }
+            return removal.action().accept(session.actionCalls(snapshot)).map(call -> new Request(removal, call));
+        }
+    }
+
+    /** Requests another rescue when the last one has expired and the survivors still have no quorum of their own. */
+    private final class RepeatRescueRule implements RepairRule {
+        private final List<Step> rescues = stepsWith(LAPSES);
+
+        @Override
+        public Policy policy() {
+            return Policy.immediate(RepairKind.REPEAT_RESCUE, Repair.RESCUE_AGAIN.note());
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            boolean lacksQuorum = snapshot.meta().size() == 0
+                    || snapshot.members().size() < snapshot.meta().majority();
+            if (!lacksQuorum || !new NoMetaLeader().holds(snapshot)) {
+                return Optional.empty();
+            }
+            return rescues.stream()
+                    .filter(step -> session.progress.done(step.id()))
+                    .reduce((earlier, later) -> later)
+                    .flatMap(step -> repeat(step, snapshot, Repair.RESCUE_AGAIN.after()));
+        }
+
+        @Override
+        public boolean isBestEffort() {
+            return true;
+        }
+    }
+
+    /** Repeats the last move of a leader when an election has undone it and a running step needs it. */
+    private final class RepeatLeaderMoveRule implements RepairRule {
+        private final List<Step> leaderMoves = stepsWith(MOVES_LEADER);
+
+        @Override
+        public Policy policy() {
+            return Policy.immediate(RepairKind.REPEAT_LEADER_MOVE, Repair.LEAD_AGAIN.note());
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            var lastMoveByStream = new LinkedHashMap<Optional<StreamId>, Step>(); // the meta group has no stream
+            leaderMoves.stream()
+                    .filter(step -> session.progress.done(step.id()))
+                    .forEach(step -> lastMoveByStream.put(Optional.ofNullable(step.action().stream()), step));
+            return lastMoveByStream.values().stream()
+                    .filter(move -> runningChains.stream()
+                            .anyMatch(chain -> chain.currentStep().isBlockedBy(move.after(), snapshot)))
+                    .flatMap(move -> repeat(move, snapshot, Repair.LEAD_AGAIN.after()).stream())
+                    .findFirst();
+        }
+
+        @Override
+        public boolean isBestEffort() {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,446 @@
+package io.stretchc.recovery.run;
+
+import static io.stretchc.recovery.steps.Trait.CONFIRMS_META_LEADER;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.MetaCondition;
+import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
+import io.stretchc.recovery.steps.Repair;
+import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStream;
+import io.stretchc.recovery.steps.StreamAction.ScaleStream;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** The repairs that help one running step. {@link RepairRule} states their contract. */
+final class StepRepairs {
+    /** How long a step keeps triggering elections. Each term that the lost peers had reached takes some seconds. */
+    private static final Duration REELECTION_PERIOD = Duration.ofMinutes(10);
+
+    private final ApplySession session;
+    private final Step step;
+    private final StepConditions conditions;
+    private final StepWatchdog watchdog;
+    private final BooleanSupplier stepHasCalled;
+
+    /** The repairs can read whether the step has made its own call in this run, but cannot change that. */
+    StepRepairs(
+            ApplySession session,
+            Step step,
+            StepConditions conditions,
+            StepWatchdog watchdog,
+            BooleanSupplier stepHasCalled) {
+        this.session = session;
+        this.step = step;
+        this.conditions = conditions;
+        this.watchdog = watchdog;
+        this.stepHasCalled = stepHasCalled;
+    }
+
+    /** Returns the rules that apply to the step, in the order of their priority. */
+    List<RepairRule> rules() {
+        var rules = new ArrayList<RepairRule>();
+        findServerToJoin().ifPresent(restart -> rules.add(new RestartServerRule(restart)));
+        rules.add(new ReplaceStalledLeaderRule());
+        if (step.action() instanceof MoveStream move) {
+            rules.add(new CancelMoveRule(move));
+        }
+        if (step.action() instanceof AwaitStream await) {
+            var reelection = new ReelectLeaderRule(await.stream());
+            rules.add(new RecreateConsumerRule(await.stream()));
+            rules.add(reelection);
+            rules.add(new RescaleStreamRule(await.stream(), reelection));
+            rules.add(new ResendStreamConfigRule(await.stream()));
+            rules.add(new TransferToNewPeerRule(await.stream()));
+            rules.add(new RescaleConsumerRule(await.stream()));
+        }
+        return rules;
+    }
+
+    /** Finds the server that must join the meta group for this step: its own, or the arbiter that is to bring a leader. */
+    private Optional<RestartServer> findServerToJoin() {
+        Action action = step.action();
+        if (awaitsFirstMetaLeader()) {
+            return session.plan().steps().stream()
+                    .map(Step::action)
+                    .filter(other -> other.role() == Role.ARBITER)
+                    .flatMap(other -> Stream.ofNullable(other.starts()))
+                    .findFirst()
+                    .map(arbiter -> new RestartServer(arbiter, Role.ARBITER));
+        }
+        return Optional.ofNullable(action.starts() != null ? action.starts() : action.restarts())
+                .map(server -> new RestartServer(server, Objects.requireNonNullElse(action.role(), Role.SERVER)));
+    }
+
+    private boolean awaitsFirstMetaLeader() {
+        return step.action().is(CONFIRMS_META_LEADER)
+                && step.action().awaitedMembers().isEmpty();
+    }
+
+    private RepairRule.Request request(Call call) {
+        return new RepairRule.Request(step, call);
+    }
+
+    private static boolean isReachable(Member peer, ClusterSnapshot snapshot) {
+        return snapshot.members().stream().anyMatch(server -> server.peer().equals(peer.peer()));
+    }
+
+    /** Restarts, once per run, a server that is reachable but does not join the meta group. */
+    private final class RestartServerRule implements RepairRule {
+        private final RestartServer restart;
+        private final boolean wasBegunByEarlierRun = session.progress.hasRepair(step.id(), RepairKind.RESTART_SERVER);
+        private boolean hasRestarted;
+
+        RestartServerRule(RestartServer restart) {
+            this.restart = restart;
+        }
+
+        @Override
+        public Policy policy() {
+            return Policy.of(RepairKind.RESTART_SERVER, Repair.START_AGAIN);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            boolean isStuck = !hasRestarted && snapshot.server(restart.server()).isPresent() && hasNotJoined(snapshot);
+            return isStuck ? restartRequest(snapshot) : Optional.empty();
+        }
+
+        private boolean hasNotJoined(ClusterSnapshot snapshot) {
+            boolean hasMetaLeader = new MetaCondition.MetaLed().holds(snapshot);
+            if (awaitsFirstMetaLeader()) {
+                return !hasMetaLeader;
+            }
+            return stepHasCalled.getAsBoolean()
+                    && hasMetaLeader
+                    && !new MetaCurrent(List.of(restart.server())).holds(snapshot);
+        }
+
+        /** A run that was killed during the restart leaves the server down. The driver then only starts it. */
+        @Override
+        public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
+            boolean isLeftDown = wasBegunByEarlierRun
+                    && !hasRestarted
+                    && !stepHasCalled.getAsBoolean()
+                    && snapshot.server(restart.server()).isEmpty();
+            return isLeftDown ? restartRequest(snapshot) : Optional.empty();
+        }
+
+        @Override
+        public void beforeCall() {
+            hasRestarted = true;
+        }
+
+        private Optional<Request> restartRequest(ClusterSnapshot snapshot) {
+            return Optional.of(
+                    request(session.actionCalls(snapshot).driverCalls().restart(restart)));
+        }
+    }
+
+    /** Replaces the leader of a stream that blocks the step's preconditions because a replica receives nothing more. */
+    private final class ReplaceStalledLeaderRule implements RepairRule {
+        /** Keyed by stream and replica state, so that a replica's timer restarts whenever it receives a message. */
+        private final ConditionTimer unchangedReplicas = new ConditionTimer(session.clock());
+
+        @Override
+        public Policy policy() {
+            return Policy.of(RepairKind.REPLACE_STALLED_LEADER, Repair.LEAD_ANEW);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            List<Condition> unmet = stepHasCalled.getAsBoolean() ? List.of() : conditions.unmetPreconditions(snapshot);
+            if (unmet.isEmpty()) {
+                return Optional.empty();
+            }
+            for (StreamState stream : snapshot.streams()) {
+                ServerName leader = stream.now().leader();
+                if (leader != null
+                        && stream.members().size() > 2
+                        && unmet.stream().anyMatch(condition -> condition.concerns(StreamId.of(stream)))
+                        && hasStalledReplica(stream, leader)) {
+                    return Optional.of(
+                            request(session.actionCalls(snapshot).leaderCalls().transferLeaderOff(stream, leader)));
+                }
+            }
+            return Optional.empty();
+        }
+
+        /** The key includes the leader, so that a new leader gets the full timeout to reach the replica. */
+        private boolean hasStalledReplica(StreamState stream, ServerName leader) {
+            return stream.members().stream()
+                    .filter(peer -> !peer.keepsUp())
+                    .flatMap(peer -> stream.copy(peer.name()).stream())
+                    .map(replica -> List.of(StreamId.of(stream), leader, replica))
+                    .anyMatch(key -> unchangedReplicas.hasLasted(
+                            key, /* isTrue= */ true, StepWatchdog.REPLICATION_STALL_TIMEOUT));
+        }
+    }
+
+    /**
+     * Cancels an earlier move that blocks the step's move and can never end, because it leads to lost servers. The step
+     * then sends its update again.
+     *
+     * <p>Up to 2.14, cancelling keeps the peers that the move was to replace and fills up with any others (2.10.27,
+     * 2.12.15, 2.14.10), so those peers must be a quorum, and must match the step's placement. A move that can end is
+     * left alone: its consumers may have moved already, and would be reset (2.12.15).
+     */
+    private final class CancelMoveRule implements RepairRule {
+        private final MoveStream move;
+
+        CancelMoveRule(MoveStream move) {
+            this.move = move;
+        }
+
+        @Override
+        public Policy policy() {
+            return Policy.immediate(RepairKind.CANCEL_MOVE, null);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            if (!session.streamsBlockedByMove.contains(move.stream()) || !conditions.preconditionsHold(snapshot)) {
+                return Optional.empty();
+            }
+            return move.stream()
+                    .in(snapshot)
+                    .filter(stream -> canReturnToOldPeers(stream, snapshot))
+                    .map(stream -> request(session.actionCalls(snapshot).cancelMove(move.stream())));
+        }
+
+        private boolean canReturnToOldPeers(StreamState stream, ClusterSnapshot snapshot) {
+            int replicas = stream.config().replicas();
+            List<ServerState> reachable = stream.members().stream()
+                    .flatMap(peer -> Optional.ofNullable(peer.name()).flatMap(snapshot::server).stream())
+                    .toList();
+            boolean isMovingToUnreachablePeers = stream.members().size() > Math.max(replicas, reachable.size());
+            long matchingOldPeers = reachable.stream()
+                    .filter(server ->
+                            !Tag.matches(server.tags(), stream.config().placementTags()))
+                    .filter(server -> Tag.matches(server.tags(), move.tags()))
+                    .count();
+            return isMovingToUnreachablePeers && matchingOldPeers >= Quorum.of(replicas);
+        }
+
+        /** Another cancellation needs another rejected update. */
+        @Override
+        public void beforeCall() {
+            session.streamsBlockedByMove.remove(move.stream());
+        }
+    }
+
+    /**
+     * Recreates a consumer whose only replica was on a permanently lost server. It has lost its position and never gets a
+     * leader again, and the move of its stream waits for it (2.10.27).
+     */
+    private final class RecreateConsumerRule implements RepairRule {
+        private final StreamId stream;
+
+        RecreateConsumerRule(StreamId stream) {
+            this.stream = stream;
+        }
+
+        @Override
+        public Policy policy() {
+            return Policy.immediate(RepairKind.RECREATE_CONSUMER, null);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            List<ConsumerState> lost = ConsumerRepairs.findLost(stream, snapshot, session.permanentlyLostServers());
+            if (lost.isEmpty() || !conditions.preconditionsHold(snapshot)) {
+                return Optional.empty();
+            }
+            return Optional.of(request(session.consumerRepairs.recreate(stream, lost)));
+        }
+
+        @Override
+        public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
+            return session.consumerRepairs.finishRecreation(stream, snapshot).map(StepRepairs.this::request);
+        }
+    }
+
+    /** Triggers elections until the stream's Raft groups have reached the term that the meta leader knows. */
+    private final class ReelectLeaderRule implements RepairRule {
+        private final StreamId stream;
+
+        ReelectLeaderRule(StreamId stream) {
+            this.stream = stream;
+        }
+
+        @Override
+        public Policy policy() {
+            return Policy.of(RepairKind.REELECT_LEADER, Repair.ELECT_ANEW);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            if (watchdog.elapsed().compareTo(REELECTION_PERIOD) >= 0) {
+                return Optional.empty();
+            }
+            return session.actionCalls(snapshot)
+                    .leaderCalls()
+                    .reelectUnrecordedLeaders(stream)
+                    .map(StepRepairs.this::request);
+        }
+
+        /** Each election is progress. */
+        @Override
+        public void beforeCall() {
+            watchdog.restartTimeout();
+        }
+    }
+
+    /** Scales a stream that lacks replicas, and whose peers are all healthy, down to those peers and back. */
+    private final class RescaleStreamRule implements RepairRule {
+        private final StreamId stream;
+        private final ReelectLeaderRule reelection;
+
+        RescaleStreamRule(StreamId stream, ReelectLeaderRule reelection) {
+            this.stream = stream;
+            this.reelection = reelection;
+        }
+
+        @Override
+        public Policy policy() {
+            return Policy.of(RepairKind.RESCALE_STREAM, Repair.REFILL);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            return findUnderReplicated(snapshot)
+                    .filter(state -> !isScaledDown(state))
+                    .flatMap(state -> scale(state.members().size(), snapshot));
+        }
+
+        /** The stream's configuration shows a half-done repair, so this works even without the journal. */
+        @Override
+        public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
+            return findUnderReplicated(snapshot)
+                    .filter(this::isScaledDown)
+                    .flatMap(state -> scale(step.action().awaitedReplicas(), snapshot));
+        }
+
+        private boolean isScaledDown(StreamState state) {
+            return state.config().replicas() < step.action().awaitedReplicas();
+        }
+
+        /** Scaling does not help while replicas are expected to be down, or while the stream needs an election. */
+        private Optional<StreamState> findUnderReplicated(ClusterSnapshot snapshot) {
+            return stream.in(snapshot)
+                    .filter(state -> step.action().away() == 0 && state.now().leader() != null)
+                    .filter(state -> state.members().size() < step.action().awaitedReplicas())
+                    .filter(state ->
+                            state.members().stream().allMatch(peer -> peer.keepsUp() && isReachable(peer, snapshot)))
+                    .filter(state -> reelection.findRepair(snapshot).isEmpty());
+        }
+
+        private Optional<Request> scale(int replicas, ClusterSnapshot snapshot) {
+            return session.actionCalls(snapshot)
+                    .scaleStream(new ScaleStream(stream, replicas))
+                    .map(StepRepairs.this::request);
+        }
+    }
+
+    /** Sends the unchanged configuration of a stream that has a reachable quorum but no leader. */
+    private final class ResendStreamConfigRule implements RepairRule {
+        private final StreamId stream;
+
+        ResendStreamConfigRule(StreamId stream) {
+            this.stream = stream;
+        }
+
+        @Override
+        public Policy policy() {
+            return Policy.of(RepairKind.RESEND_STREAM_CONFIG, Repair.TELL_MEMBERS);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            return stream.in(snapshot)
+                    .filter(state -> state.now().leader() == null && hasReachableQuorum(state, snapshot))
+                    .flatMap(state ->
+                            session.actionCalls(snapshot).updater().update(stream, "as it is", config -> config))
+                    .map(StepRepairs.this::request);
+        }
+
+        private boolean hasReachableQuorum(StreamState state, ClusterSnapshot snapshot) {
+            long reachable = state.members().stream()
+                    .filter(peer -> isReachable(peer, snapshot))
+                    .count();
+            return reachable >= Quorum.of(state.members().size());
+        }
+    }
+
+    /** Transfers leadership to a new peer when a move does not drop the old peers. */
+    private final class TransferToNewPeerRule implements RepairRule {
+        private final StreamId stream;
+
+        TransferToNewPeerRule(StreamId stream) {
+            this.stream = stream;
+        }
+
+        @Override
+        public Policy policy() {
+            return Policy.of(RepairKind.TRANSFER_TO_NEW_PEER, Repair.LEAD_ELSEWHERE);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            return session.actionCalls(snapshot)
+                    .leaderCalls()
+                    .transferToNewPeers(stream)
+                    .map(StepRepairs.this::request);
+        }
+    }
+
+    /** Gives new Raft groups to consumers that have a reachable quorum but no leader, or that lack replicas. */
+    private final class RescaleConsumerRule implements RepairRule {
+        private final StreamId stream;
+
+        RescaleConsumerRule(StreamId stream) {
+            this.stream = stream;
+        }
+
+        @Override
+        public Policy policy() {
+            return Policy.of(RepairKind.RESCALE_CONSUMER, Repair.LEAD_CONSUMER);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            List<ConsumerState> stuck = stream.in(snapshot).stream()
+                    .flatMap(state -> state.consumers().stream()
+                            .filter(consumer -> consumer.leaderless(peer -> isReachable(peer, snapshot))
+                                    || consumer.lacks(state.members().size())))
+                    .toList();
+            return stuck.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(request(session.consumerRepairs.rescale(stream, stuck)));
+        }
+
+        @Override
+        public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
+            return session.consumerRepairs.finishRescale(stream, snapshot).map(StepRepairs.this::request);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.stretchc.recovery.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.run.StuckClusters.Stuck;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks every repair against the contract in {@link RepairRule}. */
+class RepairInterruptionTest {
+
+    @ParameterizedTest
+    @EnumSource(RepairKind.class)
+    void aRepairIsJournaledUnderItsOwnKindAndUnblocksThePlan(RepairKind kind) throws Exception {
+        Stuck stuck = StuckClusters.needing(kind);
+
+        stuck.run().toTheEnd();
+
+        assertThat(repairCalls(stuck.run()))
+                .extracting(Entry.RepairCall::repair)
+                .containsOnly(kind);
+        assertRepaired(stuck, "uninterrupted");
+    }
+
+    @ParameterizedTest
+    @EnumSource(RepairKind.class)
+    void aRunThatIsKilledAtAnyPointOfARepairResumesToTheSameEnd(RepairKind kind) throws Exception {
+        SimulatedRun uninterrupted = StuckClusters.needing(kind).run();
+        uninterrupted.toTheEnd();
+
+        for (int point : uninterrupted.cluster().differentPoints()) {
+            Stuck stuck = StuckClusters.needing(kind);
+            stuck.run().cutAt(point);
+            stuck.run().toTheEnd();
+
+            assertRepaired(stuck, "killed at " + point);
+            assertThat(stuck.run().state()).as("killed at %d", point).isEqualTo(uninterrupted.state());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = RepairKind.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"CANCEL_MOVE", "REPEAT_REMOVAL", "REPEAT_RESCUE", "REPEAT_LEADER_MOVE"})
+    void aRepairBeforeItsStepsOwnCallDoesNotMarkTheStepAsCalled(RepairKind kind) throws Exception {
+        SimulatedRun run = StuckClusters.needing(kind).run();
+        run.toTheEnd();
+
+        Entry.RepairCall repair = repairCalls(run).get(0);
+        List<Entry> journal = run.cluster().journal;
+        Progress afterRepair = Progress.of(journal.subList(0, journal.indexOf(repair) + 1));
+
+        assertThat(afterRepair.called(repair.step())).isFalse();
+        assertThat(afterRepair.hasRepair(repair.step(), kind)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(RepairKind.class)
+    void aRepairIsNotMadeIfItCannotBeJournaled(RepairKind kind) throws Exception {
+        SimulatedRun run = StuckClusters.needing(kind).run();
+        var callsBeforeRepair = new ArrayList<String>();
+        run.recorder = entry -> {
+            if (entry instanceof Entry.RepairCall) {
+                callsBeforeRepair.addAll(run.cluster().calls());
+                throw new RecorderFault("The disk is full.");
+            }
+            run.cluster().record(entry);
+        };
+
+        assertThatThrownBy(run::toTheEnd).isInstanceOf(RecorderFault.class);
+        assertThat(run.cluster().calls()).isEqualTo(callsBeforeRepair);
+    }
+
+    /** Earlier versions journaled a repair as a call of its step. */
+    @ParameterizedTest
+    @EnumSource(
+            value = RepairKind.class,
+            names = {"RESCALE_STREAM", "RESCALE_CONSUMER", "RECREATE_CONSUMER"})
+    void aHalfDoneRepairInTheJournalOfAnEarlierVersionIsCompleted(RepairKind kind) throws Exception {
+        SimulatedRun uninterrupted = StuckClusters.needing(kind).run();
+        uninterrupted.toTheEnd();
+
+        for (int point : uninterrupted.cluster().differentPoints()) {
+            Stuck stuck = StuckClusters.needing(kind);
+            stuck.run().cutAt(point);
+            List<Entry> journal = stuck.run().cluster().journal;
+            journal.removeIf(Entry.RepairReply.class::isInstance);
+            journal.replaceAll(entry -> entry instanceof Entry.RepairCall call
+                    ? new Entry.Call(call.at(), call.step(), call.detail())
+                    : entry);
+            stuck.run().toTheEnd();
+
+            assertRepaired(stuck, "killed at " + point);
+        }
+    }
+
+    private static void assertRepaired(Stuck stuck, String description) {
+        SimulatedCluster cluster = stuck.run().cluster();
+        assertThat(stuck.isRepaired().getAsBoolean())
+                .as("%s%n%s", description, cluster.log())
+                .isTrue();
+        assertThat(cluster.harm()).as(description).isEmpty();
+        assertThat(stuck.run().broken()).as(description).isEmpty();
+    }
+
+    private static List<Entry.RepairCall> repairCalls(SimulatedRun run) {
+        return run.cluster().journal.stream()
+                .filter(Entry.RepairCall.class::isInstance)
+                .map(Entry.RepairCall.class::cast)
+                .toList();
+    }
+}

@@ -1,0 +1,297 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.MetaGroup;
+import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** For each repair, a simulated run whose cluster is stuck until that repair has been made. */
+final class StuckClusters {
+    private static final StreamId FOO = new StreamId("APP", "foo");
+    private static final String SUCCESS = "{}";
+
+    private StuckClusters() {}
+
+    /**
+     * A run that is paused shortly before it needs a repair.
+     *
+     * @param isRepaired whether the part of the cluster that the simulator does not model is healthy again
+     */
+    record Stuck(SimulatedRun run, BooleanSupplier isRepaired) {}
+
+    static Stuck needing(RepairKind kind) throws Exception {
+        return switch (kind) {
+            case RESTART_SERVER -> arbiterThatBringsNoLeader();
+            case REPLACE_STALLED_LEADER -> stalledReplicaDuringUpgrade();
+            case REELECT_LEADER -> stuckUntil("$JS.API.STREAM.LEADER.STEPDOWN.foo", StuckClusters::withUnrecordedTerm);
+            case RESCALE_STREAM -> streamThatLacksAReplica();
+            case RESEND_STREAM_CONFIG -> stuckUntil("$JS.API.STREAM.UPDATE.foo", StuckClusters::withoutLeader);
+            case TRANSFER_TO_NEW_PEER ->
+                stuckUntil(
+                        "$JS.API.STREAM.LEADER.STEPDOWN.foo",
+                        stream -> withOldPeer(stream, /* oldPeerKeepsUp= */ true));
+            case RESCALE_CONSUMER -> stuckConsumer(3, List.of("emea_1", "emea_2", "emea_3"));
+            case RECREATE_CONSUMER -> stuckConsumer(1, List.of("us_2", "emea_3"));
+            case CANCEL_MOVE -> moveTowardsTheLostSite();
+            case REPEAT_REMOVAL -> afterStep("recover", "2.11.17", "remove-us_1", cluster -> cluster.takesBack("us_1"));
+            case REPEAT_RESCUE ->
+                afterStep("recover", "2.15.3", "await-leader", cluster -> cluster.rest(Duration.ofMinutes(10)));
+            case REPEAT_LEADER_MOVE ->
+                afterStep("readmit", "2.10.27", "lead-meta-emea_2", cluster -> cluster.elects("emea_3"));
+        };
+    }
+
+    private static Stuck afterStep(String scenario, String version, String step, Consumer<SimulatedCluster> event)
+            throws Exception {
+        var run = SimulatedRun.of(scenario, version);
+        run.until(step);
+        event.accept(run.cluster());
+        return new Stuck(run, () -> true);
+    }
+
+    private static Stuck arbiterThatBringsNoLeader() {
+        var run = SimulatedRun.of("recover", "2.10.27");
+        BooleanSupplier hasRestarted = () -> run.cluster().completedRestarts > 0;
+        run.cluster().shows = snapshot -> hasRestarted.getAsBoolean()
+                ? snapshot
+                : snapshot.with(
+                        snapshot.servers(),
+                        new MetaGroup(
+                                snapshot.meta().size(), snapshot.meta().members(), new MetaGroup.Now(null, List.of())),
+                        snapshot.streams());
+        return new Stuck(run, hasRestarted);
+    }
+
+    private static Stuck stalledReplicaDuringUpgrade() throws Exception {
+        var run = SimulatedRun.of("upgrade", "2.14.10");
+        Step first = run.scenario().plan().steps().stream()
+                .filter(step -> step.action().restarts() != null)
+                .findFirst()
+                .orElseThrow();
+        run.until(first.id().text());
+        ServerName upgraded = Objects.requireNonNull(first.action().restarts());
+        int earlierCalls = run.cluster().calls().size();
+        BooleanSupplier hasNewLeader = () -> run.cluster().journal.stream().anyMatch(Entry.RepairCall.class::isInstance)
+                && run.cluster().calls().stream()
+                        .skip(earlierCalls)
+                        .anyMatch(call -> call.startsWith("$JS.API.STREAM.LEADER.STEPDOWN."));
+        run.cluster().shows = snapshot -> hasNewLeader.getAsBoolean()
+                ? snapshot
+                : snapshot.replacing(
+                        (group, peer) -> !group.stream().isEmpty() && peer.is(upgraded) ? peer.keepingUp(false) : peer);
+        return new Stuck(run, hasNewLeader);
+    }
+
+    private static SimulatedRun runAwaitingFoo() throws Exception {
+        var run = SimulatedRun.of("recover", "2.15.1");
+        run.until("move-APP-foo");
+        return run;
+    }
+
+    /** The stream {@code foo} shows a symptom until the cluster receives a request on the subject. */
+    private static Stuck stuckUntil(String cure, UnaryOperator<StreamState> symptom) throws Exception {
+        SimulatedRun run = runAwaitingFoo();
+        var isCured = new AtomicBoolean();
+        run.cluster().intercept = (subject, payload) ->
+                subject.equals(cure) && !isCured.getAndSet(true) ? Optional.of(SUCCESS) : Optional.empty();
+        run.cluster().shows = snapshot -> isCured.get() ? snapshot : withFoo(snapshot, symptom);
+        return new Stuck(run, isCured::get);
+    }
+
+    /** The stream has two peers until it has been scaled to two replicas and back to three. */
+    private static Stuck streamThatLacksAReplica() throws Exception {
+        SimulatedRun run = runAwaitingFoo();
+        var requestedReplicas = new ArrayList<Integer>(List.of(3));
+        BooleanSupplier isRepaired = () -> requestedReplicas.contains(2) && last(requestedReplicas) == 3;
+        run.cluster().intercept = (subject, payload) -> {
+            if (!subject.equals("$JS.API.STREAM.UPDATE.foo")) {
+                return Optional.empty();
+            }
+            requestedReplicas.add(ParsedStreamConfig.parse(payload).replicas());
+            return Optional.of(SUCCESS);
+        };
+        run.cluster().shows = snapshot -> isRepaired.getAsBoolean()
+                ? snapshot
+                : withFoo(snapshot, stream -> {
+                    StreamState degraded = withoutOneFollower(stream);
+                    return withConfig(
+                            degraded, last(requestedReplicas), degraded.config().placementTags());
+                });
+        return new Stuck(run, isRepaired);
+    }
+
+    private static Stuck stuckConsumer(int replicas, List<String> peers) throws Exception {
+        SimulatedRun run = runAwaitingFoo();
+        var consumer = new StuckConsumer(replicas, peers);
+        run.cluster().intercept = consumer::respond;
+        run.cluster().shows = snapshot -> withFoo(snapshot, consumer::addTo);
+        return new Stuck(run, consumer::isHealthy);
+    }
+
+    /** A consumer that blocks its stream until it is deleted or scaled down. From then on only a repair knows its config. */
+    private static final class StuckConsumer {
+        private final int originalReplicas;
+        private final List<String> peers;
+        private int replicas;
+        private boolean exists = true;
+        private boolean isStuck = true;
+
+        StuckConsumer(int replicas, List<String> peers) {
+            this.originalReplicas = replicas;
+            this.replicas = replicas;
+            this.peers = peers;
+        }
+
+        boolean isHealthy() {
+            return exists && !isStuck && replicas == originalReplicas;
+        }
+
+        Optional<String> respond(String subject, String payload) {
+            if (subject.equals("$JS.API.CONSUMER.DELETE.foo.billing")) {
+                exists = false;
+                isStuck = false;
+            } else if (subject.equals("$JS.API.CONSUMER.DURABLE.CREATE.foo.billing")) {
+                exists = true;
+                replicas = ParsedConsumerConfig.from(JsonText.tree(payload).path("config"))
+                        .replicas();
+                isStuck &= replicas == originalReplicas;
+            } else {
+                return Optional.empty();
+            }
+            return Optional.of(SUCCESS);
+        }
+
+        StreamState addTo(StreamState stream) {
+            if (!exists) {
+                return stream;
+            }
+            String config = "{\"durable_name\":\"billing\",\"num_replicas\":" + replicas + "}";
+            if (isStuck) {
+                var consumer = new ConsumerState(
+                        "billing",
+                        /* durable= */ true,
+                        replicas,
+                        config,
+                        peers.stream().map(StuckClusters::currentPeer).toList(),
+                        null);
+                List<Member> lagging = stream.members().stream()
+                        .map(peer -> peer.keepingUp(false))
+                        .toList();
+                return stream.with(lagging, List.of(consumer), stream.now());
+            }
+            List<Member> consumerPeers =
+                    stream.members().stream().limit(replicas).toList();
+            var position = new ConsumerState.Now(
+                    Objects.requireNonNull(consumerPeers.get(0).name()), 0, 0, 0, 0, 0, 0);
+            var consumer = new ConsumerState("billing", /* durable= */ true, replicas, config, consumerPeers, position);
+            return stream.with(stream.members(), List.of(consumer), stream.now());
+        }
+    }
+
+    /** The stream was being moved from the surviving site to the lost one, and rejects updates until that is cancelled. */
+    private static Stuck moveTowardsTheLostSite() throws Exception {
+        var run = SimulatedRun.of("recover", "2.10.27");
+        run.until("await-leader");
+        var isCancelled = new AtomicBoolean();
+        run.cluster().intercept = (subject, payload) -> {
+            if (subject.equals("$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.APP.foo")) {
+                isCancelled.set(true);
+                return Optional.of(SUCCESS);
+            }
+            return subject.equals("$JS.API.STREAM.UPDATE.foo") && !isCancelled.get()
+                    ? Optional.of(
+                            "{\"error\":{\"code\":400,\"err_code\":10124,\"description\":\"stream move already in progress\"}}")
+                    : Optional.empty();
+        };
+        List<Member> peers = Stream.of("emea_1", "emea_2", "emea_3", "us_1", "us_2")
+                .map(StuckClusters::currentPeer)
+                .toList();
+        run.cluster().shows = snapshot -> isCancelled.get()
+                ? snapshot
+                : withFoo(
+                        snapshot,
+                        stream -> withConfig(stream.with(peers, List.of(), stream.now()), 3, List.of("site:lost")));
+        return new Stuck(run, isCancelled::get);
+    }
+
+    /** Returns the snapshot with another state of the stream {@code foo}. */
+    static ClusterSnapshot withFoo(ClusterSnapshot snapshot, UnaryOperator<StreamState> change) {
+        List<StreamState> streams = snapshot.streams().stream()
+                .map(stream -> StreamId.of(stream).equals(FOO) ? change.apply(stream) : stream)
+                .toList();
+        return snapshot.with(snapshot.servers(), snapshot.meta(), streams);
+    }
+
+    /** Adds an old peer to the stream, while its leader reports the followers as behind although they keep up. */
+    static StreamState withOldPeer(StreamState stream, boolean oldPeerKeepsUp) {
+        ServerName leader = stream.now().leader();
+        var behind = new Member.Now(/* current= */ false, /* offline= */ false, 3, Duration.ZERO, /* keepsUp= */ true);
+        var peers = new ArrayList<Member>();
+        for (Member peer : stream.members()) {
+            peers.add(leader == null || peer.is(leader) ? peer : new Member(peer.name(), peer.peer(), behind));
+        }
+        peers.add(new Member(null, "former", new Member.Now(oldPeerKeepsUp, /* offline= */ false, 0, Duration.ZERO)));
+        return stream.with(peers, stream.consumers(), stream.now());
+    }
+
+    private static StreamState withUnrecordedTerm(StreamState stream) {
+        StreamState.Now now = stream.now();
+        var waiting = new StreamState.Now(
+                now.listed(), now.leader(), now.copies(), null, now.origins(), "recording leadership term");
+        return stream.with(withoutOneFollower(stream).members(), stream.consumers(), waiting);
+    }
+
+    private static StreamState withoutLeader(StreamState stream) {
+        return stream.with(
+                stream.members(),
+                stream.consumers(),
+                new StreamState.Now(null, stream.now().copies()));
+    }
+
+    private static StreamState withoutOneFollower(StreamState stream) {
+        var peers = new ArrayList<>(stream.members());
+        peers.stream()
+                .filter(peer -> !Objects.equals(peer.name(), stream.now().leader()))
+                .findFirst()
+                .ifPresent(peers::remove);
+        return stream.with(peers, stream.consumers(), stream.now());
+    }
+
+    private static StreamState withConfig(StreamState stream, int replicas, List<String> tags) {
+        StreamConfig old = stream.config();
+        var config = new StreamConfig(
+                replicas, old.placementCluster(), tags, old.subjects(), old.storage(), old.retention(), old.json());
+        return new StreamState(
+                stream.account(), stream.name(), config, stream.members(), stream.consumers(), stream.now());
+    }
+
+    private static Member currentPeer(String server) {
+        var name = new ServerName(server);
+        return new Member(
+                name, name.peerId(), new Member.Now(/* current= */ true, /* offline= */ false, 0, Duration.ZERO));
+    }
+
+    private static int last(List<Integer> values) {
+        return values.get(values.size() - 1);
+    }
+}
