@@ -1,34 +1,59 @@
 package io.stretchc.render;
 
-import static io.stretchc.platform.json.JsonResult.all;
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** The results of a backup, stream by stream. {@code format} of the JSON increases when readers have to change. */
+/** The results of {@code backup}, sorted by account and stream, and their rendering as text and JSON. */
 public record BackupView(List<Line> lines) {
-    private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB");
-
     public BackupView {
         lines = lines.stream()
                 .sorted(Comparator.comparing(Line::account).thenComparing(Line::stream))
                 .toList();
     }
 
-    /** The result for a stream. */
+    /** The result for one stream. */
     public record Line(String account, String stream, Outcome outcome) {}
 
-    /** Returns whether no stream and no consumer position is missing. */
+    private record Document(
+            @JsonProperty("complete") boolean complete,
+            @JsonProperty("streams") List<StreamJson> streams) {}
+
+    private sealed interface StreamJson {}
+
+    private record FailedStreamJson(
+            @JsonProperty("account") String account,
+            @JsonProperty("stream") String stream,
+            @JsonProperty("outcome") String outcome,
+            @JsonProperty("why") String reason)
+            implements StreamJson {}
+
+    /** A stream that has a backup. The name of each file of the backup is a further key, with its hash as the value. */
+    private record SavedStreamJson(
+            @JsonProperty("account") String account,
+            @JsonProperty("stream") String stream,
+            @JsonProperty("outcome") String outcome,
+            @JsonProperty("taken") Instant taken,
+            @JsonProperty("messages") long messages,
+            @JsonProperty("first_sequence") long firstSequence,
+            @JsonProperty("last_sequence") long lastSequence,
+            @JsonProperty("consumers") int consumers,
+            @JsonProperty("unreachable_consumers") Optional<List<String>> unreachableConsumers,
+            @JsonAnyGetter Map<String, String> hashByFileName)
+            implements StreamJson {}
+
+    /** Returns whether every stream was backed up with the positions of all its listed consumers. */
     public boolean complete() {
         return lines.stream()
                 .map(line -> line.outcome().manifest())
@@ -36,91 +61,76 @@ public record BackupView(List<Line> lines) {
                         manifest != null && manifest.unreachableConsumers().isEmpty());
     }
 
-    /** What a backup lacks of the consumers of its stream, to be appended to its line; empty if nothing. */
+    /** Describes which consumers a backup lacks, as a suffix for the line of its stream; empty if it lacks none. */
     public static String consumerCaveat(BackupManifest manifest) {
-        String unreachable = manifest.unreachableConsumers().isEmpty()
-                ? ""
-                : "; POSITIONS NOT BACKED UP of consumers without a leader: "
-                        + manifest.unreachableConsumers().stream()
-                                .map(Messages::plain)
-                                .collect(Collectors.joining(", "));
-        String unlisted = manifest.live().isEmpty()
-                ? "; the consumers could not be listed, so any with no replica on a reachable server are missing"
-                : "";
-        return unreachable + unlisted;
+        var caveat = new StringBuilder();
+        if (!manifest.unreachableConsumers().isEmpty()) {
+            caveat.append("; POSITIONS NOT BACKED UP of consumers without a leader: ")
+                    .append(manifest.unreachableConsumers().stream()
+                            .map(Messages::plain)
+                            .collect(Collectors.joining(", ")));
+        }
+        if (manifest.live().isEmpty()) {
+            caveat.append(
+                    "; the consumers could not be listed, so any with no replica on a reachable server are missing");
+        }
+        return caveat.toString();
     }
 
-    /** One line for each stream. */
+    /** Renders one line for each stream. */
     public String text() {
         var text = new TextLines();
         for (Line line : lines) {
             String name = Messages.plain(line.account()) + " " + Messages.plain(line.stream());
-            BackupManifest m = line.outcome().manifest();
             if (line.outcome() instanceof Outcome.Failed failed) {
                 text.line("%s: NOT BACKED UP: %s", name, Messages.sentence(failed.why()));
+            } else {
+                text.line("%s: %s", name, describeBackup(line.outcome()));
             }
-            if (m == null) {
-                continue;
-            }
-            long bytes =
-                    m.files().stream().mapToLong(BackupManifest.FileSum::bytes).sum();
-            boolean unchanged = line.outcome() instanceof Outcome.Unchanged;
-            text.line(
-                    "%s: %s, last sequence %s, %s, %s%s%s",
-                    name,
-                    Messages.count(m.state().messages(), "message"),
-                    m.state().lastSequence(),
-                    Messages.count(m.consumers().size(), "consumer"),
-                    size(bytes),
-                    unchanged ? "; already backed up, unchanged since " + m.taken() : "",
-                    consumerCaveat(m));
         }
         return text.toString();
     }
 
-    /** One JSON document. */
+    private static String describeBackup(Outcome outcome) {
+        BackupManifest manifest = Objects.requireNonNull(outcome.manifest());
+        long bytes = manifest.files().stream()
+                .mapToLong(BackupManifest.FileSum::bytes)
+                .sum();
+        String unchanged =
+                outcome instanceof Outcome.Unchanged ? "; already backed up, unchanged since " + manifest.taken() : "";
+        return Messages.count(manifest.state().messages(), "message") + ", last sequence "
+                + manifest.state().lastSequence() + ", "
+                + Messages.count(manifest.consumers().size(), "consumer") + ", " + ByteSizes.format(bytes) + unchanged
+                + consumerCaveat(manifest);
+    }
+
     public String json() {
-        return JsonResult.text(
-                "complete", complete(),
-                "streams", all(lines, BackupView::json));
+        return JsonResult.document(
+                new Document(complete(), lines.stream().map(BackupView::toJson).toList()));
     }
 
-    private static Map<String, @Nullable Object> json(Line line) {
-        Outcome o = line.outcome();
-        BackupManifest m = o.manifest();
-        return fields(
-                "account",
+    private static StreamJson toJson(Line line) {
+        if (line.outcome() instanceof Outcome.Failed failed) {
+            return new FailedStreamJson(line.account(), line.stream(), "missing", failed.why());
+        }
+        BackupManifest manifest = Objects.requireNonNull(line.outcome().manifest());
+        var hashByFileName = new LinkedHashMap<String, String>();
+        manifest.files().forEach(file -> hashByFileName.put(file.name(), file.sha256()));
+        return new SavedStreamJson(
                 line.account(),
-                "stream",
                 line.stream(),
-                "outcome",
-                m == null ? "missing" : o instanceof Outcome.Made ? "made" : "unchanged",
-                "",
-                m == null ? o : json(m));
+                line.outcome() instanceof Outcome.Made ? "made" : "unchanged",
+                manifest.taken(),
+                manifest.state().messages(),
+                manifest.state().firstSequence(),
+                manifest.state().lastSequence(),
+                manifest.consumers().size(),
+                Optional.of(manifest.unreachableConsumers()).filter(names -> !names.isEmpty()),
+                hashByFileName);
     }
 
-    private static Map<String, @Nullable Object> json(BackupManifest m) {
-        var optional = new LinkedHashMap<String, Object>();
-        if (!m.unreachableConsumers().isEmpty()) {
-            optional.put("unreachable_consumers", m.unreachableConsumers());
-        }
-        m.files().forEach(f -> optional.put(f.name(), f.sha256()));
-        return fields(
-                "taken", m.taken(),
-                "messages", m.state().messages(),
-                "first_sequence", m.state().firstSequence(),
-                "last_sequence", m.state().lastSequence(),
-                "consumers", m.consumers().size(),
-                "", optional);
-    }
-
-    /** A size in decimal units, as disks are sold. */
+    // REMOVE: ByteSizes.format
     public static String size(long bytes) {
-        int unit = 0;
-        double value = bytes;
-        for (; value >= 1000 && unit < UNITS.size() - 1; unit++) {
-            value /= 1000;
-        }
-        return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(unit));
+        return ByteSizes.format(bytes);
     }
 }

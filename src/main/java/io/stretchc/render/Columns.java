@@ -3,78 +3,89 @@ package io.stretchc.render;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Lines of cells in columns. Each column is as wide as its widest cell. If the screen is narrower, the widest columns become
- * narrower, and their cells get more lines.
+ * A text table without borders. Each column is as wide as its widest cell. If the table is wider than the terminal, the
+ * widest columns shrink and their cells wrap.
  */
 public final class Columns {
-    private static final String GAP = "  ";
+    private static final String COLUMN_GAP = "  ";
 
     private final Screen screen;
-    private final List<List<String>> lines = new ArrayList<>();
+    private final List<List<String>> rows = new ArrayList<>();
 
     Columns(Screen screen) {
         this.screen = screen;
     }
 
-    /** Adds a line. */
+    /** Adds a row. */
     public Columns add(String... cells) {
-        lines.add(List.of(cells));
+        rows.add(List.of(cells));
         return this;
     }
 
-    /** Returns whether nothing follows the headings. */
-    boolean empty() {
-        return lines.size() < 2;
+    /** Returns whether the table has a row below its header. */
+    boolean hasBody() {
+        return rows.size() > 1;
     }
-    /** The lines, each after the indent, without trailing spaces. */
+
+    /** Renders the table with the indent before each line, and without trailing spaces. */
     public String text(String indent) {
-        int[] widths = widths(indent.length());
+        int[] widths = computeWidths(indent.length());
         var text = new StringBuilder();
-        for (List<String> line : lines) {
-            List<List<String>> cells = IntStream.range(0, line.size())
-                    .mapToObj(i -> screen.folded(line.get(i), widths[i], widths[i]))
-                    .toList();
-            int height = cells.stream().mapToInt(List::size).max().orElse(0);
-            for (int row = 0; row < height; row++) {
-                var one = new StringBuilder(indent);
-                for (int i = 0; i < cells.size(); i++) {
-                    String cell = row < cells.get(i).size() ? cells.get(i).get(row) : "";
-                    one.append(cell)
-                            .append(" ".repeat(Math.max(0, widths[i] - Screen.length(cell))))
-                            .append(GAP);
-                }
-                text.append(one.toString().stripTrailing()).append('\n');
-            }
+        for (List<String> row : rows) {
+            appendRow(text, row, widths, indent);
         }
         return text.toString();
     }
 
-    private int[] widths(int indent) {
-        int count = lines.stream().mapToInt(List::size).max().orElse(0);
-        int[] widths = new int[count];
-        int[] least = new int[count];
-        for (List<String> line : lines) {
-            for (int i = 0; i < line.size(); i++) {
-                widths[i] = Math.max(widths[i], Screen.length(line.get(i)));
-                for (String word : screen.folded(line.get(i), 0, 0)) {
-                    least[i] = Math.max(least[i], Screen.length(word));
+    private void appendRow(StringBuilder text, List<String> row, int[] widths, String indent) {
+        List<List<String>> wrappedCells = IntStream.range(0, row.size())
+                .mapToObj(i -> screen.splitIntoLines(row.get(i), widths[i], widths[i]))
+                .toList();
+        int height = wrappedCells.stream().mapToInt(List::size).max().orElse(0);
+        for (int lineIndex = 0; lineIndex < height; lineIndex++) {
+            var line = new StringBuilder(indent);
+            for (int column = 0; column < wrappedCells.size(); column++) {
+                List<String> cellLines = wrappedCells.get(column);
+                String part = lineIndex < cellLines.size() ? cellLines.get(lineIndex) : "";
+                int padding = Math.max(0, widths[column] - Screen.visibleLength(part));
+                line.append(part).append(" ".repeat(padding)).append(COLUMN_GAP);
+            }
+            text.append(line.toString().stripTrailing()).append('\n');
+        }
+    }
+
+    private int[] computeWidths(int indentWidth) {
+        int columnCount = rows.stream().mapToInt(List::size).max().orElse(0);
+        int[] widths = new int[columnCount];
+        int[] longestWords = new int[columnCount];
+        for (List<String> row : rows) {
+            for (int i = 0; i < row.size(); i++) {
+                widths[i] = Math.max(widths[i], Screen.visibleLength(row.get(i)));
+                for (String word : screen.splitIntoLines(row.get(i), 0, 0)) {
+                    longestWords[i] = Math.max(longestWords[i], Screen.visibleLength(word));
                 }
             }
         }
-        int room = screen.columns() - indent - GAP.length() * (count - 1);
-        while (screen.columns() > 0 && Arrays.stream(widths).sum() > room) {
-            int widest = IntStream.range(0, count)
-                    .filter(i -> widths[i] > least[i])
-                    .reduce((a, b) -> widths[b] > widths[a] ? b : a)
-                    .orElse(-1);
-            if (widest < 0) {
-                break;
-            }
-            widths[widest]--;
+        if (screen.isTerminal()) {
+            shrinkToFit(widths, longestWords, screen.columns() - indentWidth - COLUMN_GAP.length() * (columnCount - 1));
         }
         return widths;
+    }
+
+    /** Narrows the widest column by one until the columns fit, or until all have their minimum width. */
+    private static void shrinkToFit(int[] widths, int[] minimumWidths, int availableWidth) {
+        while (Arrays.stream(widths).sum() > availableWidth) {
+            OptionalInt widest = IntStream.range(0, widths.length)
+                    .filter(i -> widths[i] > minimumWidths[i])
+                    .reduce((left, right) -> widths[right] > widths[left] ? right : left);
+            if (widest.isEmpty()) {
+                return;
+            }
+            widths[widest.getAsInt()]--;
+        }
     }
 }

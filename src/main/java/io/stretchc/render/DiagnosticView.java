@@ -6,22 +6,21 @@ import io.stretchc.language.diag.Severity;
 import java.util.List;
 
 /**
- * Findings of one run, ready to be shown.
+ * The diagnostics of one run, as the renderers take them.
  *
- * @param accepted how many more were found that the topology accepts
- * @param files how many files were looked at
+ * @param accepted the number of further diagnostics that the topology accepts, and that are not shown
+ * @param files the number of files that were checked
  */
 public record DiagnosticView(List<Diagnostic> diagnostics, int accepted, int files) {
-    /** The number of findings with this severity. */
     public long count(Severity severity) {
         return diagnostics.stream().filter(d -> d.severity() == severity).count();
     }
 
-    /** One line with the number of findings. */
+    /** Returns one line with the number of diagnostics of each severity. */
     public String summary() {
-        String text = Messages.count(count(Severity.ERROR), "error") + ", "
+        String counts = Messages.count(count(Severity.ERROR), "error") + ", "
                 + Messages.count(count(Severity.WARNING), "warning") + ", "
                 + Messages.count(count(Severity.HINT), "hint") + " in " + Messages.count(files, "file");
-        return accepted == 0 ? text : text + "; " + Messages.count(accepted, "finding") + " accepted";
+        return accepted == 0 ? counts : counts + "; " + Messages.count(accepted, "finding") + " accepted";
     }
 }

@@ -1,76 +1,71 @@
 package io.stretchc.render;
 
 import io.stretchc.language.diag.Messages;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Things of which the same is said: their sentences differ only in names, which stand in backticks.
+ * Findings whose messages differ only in names, which are in backticks. Renderers show the first finding in full, and
+ * the others as a list.
  *
- * @param sentence what is said of each
+ * @param message returns the message of a finding
  */
-record FindingGroup<T>(List<T> all, Function<T, String> sentence) {
-    private static final Pattern NAME = Pattern.compile("`[^`]*`");
+record FindingGroup<T>(List<T> findings, Function<T, String> message) {
+    private static final Pattern QUOTED_NAME = Pattern.compile("`[^`]*`");
 
     /**
-     * The groups, in the order of their first things.
+     * Groups findings, in the order of the first finding of each group.
      *
-     * @param cause what else must be the same in a group
+     * @param cause returns what else must be equal within a group
      */
-    static <T> List<FindingGroup<T>> of(List<T> things, Function<T, String> sentence, Function<T, Object> cause) {
-        Function<T, Object> shape =
-                t -> List.of(cause.apply(t), NAME.matcher(sentence.apply(t)).replaceAll("`"));
-        return groups(things.stream(), shape).stream()
-                .map(all -> new FindingGroup<>(all, sentence))
+    static <T> List<FindingGroup<T>> group(List<T> findings, Function<T, String> message, Function<T, Object> cause) {
+        Function<T, Object> key = finding -> List.of(
+                cause.apply(finding),
+                QUOTED_NAME.matcher(message.apply(finding)).replaceAll("`"));
+        return Grouping.byKey(findings, key).stream()
+                .map(similar -> new FindingGroup<>(similar, message))
                 .toList();
-    }
-
-    /** The things that are the same in this, in the order of the first ones. */
-    static <T> List<List<T>> groups(Stream<T> things, Function<T, Object> by) {
-        return List.copyOf(things.collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList()))
-                .values());
     }
 
     T first() {
-        return all.get(0);
+        return findings.get(0);
     }
 
-    /** A paragraph about the others; empty if there are none. */
-    String same(Screen screen, String indent, Function<T, String> label, int most) {
-        return all.size() == 1 ? "" : screen.paragraph(indent, indent, "the same: " + others(label, most));
+    boolean hasOthers() {
+        return findings.size() > 1;
     }
 
-    /**
-     * The others on one line: each with its label and the names that are different in its sentence.
-     *
-     * @param most how many are shown
-     */
-    String others(Function<T, String> label, int most) {
-        List<String> names = names(first());
-        List<String> others = all.stream()
+    /** Renders {@link #listOthers} as a paragraph, or returns an empty string if there are no others. */
+    String renderOthers(Screen screen, String indent, Function<T, String> label, int limit) {
+        return hasOthers() ? screen.paragraph(indent, indent, "the same: " + listOthers(label, limit)) : "";
+    }
+
+    /** Lists up to {@code limit} findings after the first, each with its label and the names in which its message differs. */
+    String listOthers(Function<T, String> label, int limit) {
+        List<String> firstNames = quotedNames(first());
+        List<String> others = findings.stream()
                 .skip(1)
-                .map(other -> label.apply(other) + different(names, names(other)))
+                .map(other -> label.apply(other) + describeDifferences(firstNames, quotedNames(other)))
                 .toList();
-        return Messages.some(others, most, most);
+        return Messages.some(others, limit, limit);
     }
 
-    private static String different(List<String> names, List<String> others) {
-        String different = IntStream.range(0, names.size())
-                .filter(i -> !names.get(i).equals(others.get(i)))
-                .mapToObj(others::get)
+    private static String describeDifferences(List<String> firstNames, List<String> otherNames) {
+        String differences = IntStream.range(0, firstNames.size())
+                .filter(i -> !firstNames.get(i).equals(otherNames.get(i)))
+                .mapToObj(otherNames::get)
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return different.isEmpty() ? "" : " (" + different + ")";
+        return differences.isEmpty() ? "" : " (" + differences + ")";
     }
 
-    private List<String> names(T thing) {
-        return NAME.matcher(sentence.apply(thing))
+    private List<String> quotedNames(T finding) {
+        return QUOTED_NAME
+                .matcher(message.apply(finding))
                 .results()
                 .map(MatchResult::group)
                 .toList();

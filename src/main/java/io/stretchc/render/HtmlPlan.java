@@ -1,36 +1,52 @@
 package io.stretchc.render;
 
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.json.JsonResult;
+import io.stretchc.render.ServerOutcomes.ServerOutcome;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Renders a plan as one HTML file, to read on any screen and to print: the command and how long it takes, the loss report, the
- * steps, of which one stands for those like it, and the servers.
+ * Renders a plan as a self-contained HTML page for screens and for print: the command and its duration, the loss report,
+ * the steps, and a diagram of the servers.
  */
 public final class HtmlPlan {
     private HtmlPlan() {}
 
-    /** The plan as an HTML page. */
+    private record Variables(
+            @JsonUnwrapped PlanPage.Variables<List<Fragment>> page,
+            @JsonProperty("command") String command,
+            @JsonProperty("time") List<Fragment> time,
+            @JsonProperty("sites") List<SiteDiagrams.SiteBox> sites,
+            @JsonProperty("id") String id) {}
+
+    /** A part of a sentence that is either code or prose. */
+    private record Fragment(
+            @JsonProperty("code") boolean code,
+            @JsonProperty("text") String text) {}
+
+    /** Renders the plan with the template {@code plan.html.j2}. */
     public static String render(PlanView view, HtmlTemplate template) {
-        List<PlanScene.Figure> servers = new PlanScene(view).figures();
-        boolean changed = servers.stream().anyMatch(f -> f.before() != f.after() || f.after() != PlanScene.Mark.ALIVE);
-        return template.render(fields(
-                "", new PlanPage(view, Messages::shown, HtmlPlan::marked).values(),
-                "command", Messages.shown(view.command()),
-                "time", marked(PlanTime.text(view.plan())),
-                "sites", changed ? PlanPicture.of(servers) : List.of(),
-                "id", Messages.shown(view.id())));
+        var page = new PlanPage<>(view, PlanPage.Source.OBSERVATION, Messages::shown, HtmlPlan::splitAtBackticks);
+        List<ServerOutcome> servers = ServerOutcomes.of(view);
+        boolean needsDiagram = !servers.stream().allMatch(ServerOutcome::runsThroughout);
+        var variables = new Variables(
+                page.buildVariables(),
+                Messages.shown(view.applyCommand()),
+                splitAtBackticks(PlanTime.describe(view.plan())),
+                needsDiagram ? SiteDiagrams.layOut(servers) : List.of(),
+                Messages.shown(view.id()));
+        return template.render(JsonResult.toMap(variables));
     }
 
-    /** Splits a sentence at its backticks: every second part is code. */
-    private static List<Object> marked(String sentence) {
+    /** Splits a sentence into fragments. Every second part is between backticks, and so is code. */
+    private static List<Fragment> splitAtBackticks(String sentence) {
         String[] parts = Messages.shown(sentence).split("`", -1);
         return IntStream.range(0, parts.length)
                 .filter(i -> !parts[i].isEmpty())
-                .<Object>mapToObj(i -> fields("code", i % 2 == 1, "text", parts[i]))
+                .mapToObj(i -> new Fragment(i % 2 == 1, parts[i]))
                 .toList();
     }
 }

@@ -2,156 +2,199 @@ package io.stretchc.render;
 
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.compiler.conf.ConfBlock.Place;
 import io.stretchc.importer.SecretFiles;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImport;
 import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Renders what a person must know of an imported topology: the variables to set, and the settings that differ. */
+/** Renders the report of {@code import}: what the operator must complete, and which settings the topology changes. */
 public final class ImportText {
-    private ImportText() {}
+    /** A value that is, or ends in, a reference to an environment variable. */
+    private static final Pattern VARIABLE_REFERENCE = Pattern.compile("(.*:)?[$]\\w+");
+
+    private final Screen screen;
+    private final TextLines text = new TextLines();
+
+    private ImportText(Screen screen) {
+        this.screen = screen;
+    }
+
+    /** A changed setting, with its position in the configuration of each server that has this change. */
+    private record Difference(SettingChange change, List<String> positions) {}
 
     /**
-     * The whole text.
+     * Renders the report.
      *
-     * @param changes what differs between the files and what the topology compiles to
-     * @param needed what the servers read besides their configurations
-     * @param directory where the files with secrets are now; null if they were not written
+     * @param changes the differences between the imported configurations and those that the topology compiles to
+     * @param secrets the files and variables that the servers read besides their configurations
+     * @param secretsDirectory where the files with secrets were written, or null if they were not
      */
     public static String render(
             List<ServerChange> changes,
             List<ServerConf> servers,
-            TopologyImport.Imported made,
-            SecretFiles needed,
-            @Nullable String directory,
+            TopologyImport.Imported imported,
+            SecretFiles secrets,
+            @Nullable String secretsDirectory,
             Screen screen) {
-        boolean reported = !made.untold().isEmpty();
-        var text = new TextLines();
-        section(text, screen, "KEY", "NOT REPORTED", made.untold(), """
-                Servers do not report these parts of their configuration. Complete those that you use:
-                """);
-        secrets(needed, directory, text, screen);
-        var found = new LinkedHashMap<String, SettingChange>();
-        var places = new TreeMap<String, List<String>>();
-        for (ServerChange server : changes) {
-            String name = server.name().text();
-            for (ServerChange.Judged judged : server.settings()) {
-                String place = servers.stream()
-                        .filter(s -> s.name().equals(name))
-                        .flatMap(s -> Stream.ofNullable(
-                                s.meaning().find(judged.change().name())))
-                        .map(Place::toString)
-                        .findFirst()
-                        .orElse(name);
-                String what = judged.change().told();
-                found.putIfAbsent(what, judged.change());
-                places.computeIfAbsent(what, k -> new ArrayList<>()).add(place);
-            }
-        }
-        String source = reported ? "what the servers report" : "these files";
-        text.add("\nThe compiled configurations " + (found.isEmpty() ? "mean the same as " : "differ from ") + source
-                + (found.isEmpty() ? ".\n" : ":\n\n"));
-        found.forEach((what, change) -> {
-            List<String> where = places.getOrDefault(what, List.of());
-            long all = where.stream().distinct().count();
-            String more = all == 1 ? "" : " (and " + (all - 1) + " more places)";
-            text.line("%s: %s%s", Messages.sentence(where.get(0)), what, more);
-            text.line("    fix: %s", fix(change, servers.size(), where.size()));
-        });
-        return screen.lines(text.toString());
+        var report = new ImportText(screen);
+        report.addTable(
+                "Servers do not report these parts of their configuration. Complete those that you use:",
+                "KEY",
+                "NOT REPORTED",
+                imported.untold());
+        report.addSecretFiles(secrets, secretsDirectory);
+        report.addVariables(secrets);
+        String source = imported.untold().isEmpty() ? "these files" : "what the servers report";
+        report.addDifferences(findDifferences(changes, servers), source, servers.size());
+        return screen.lines(report.text.toString());
     }
 
-    /** A table under a sentence; nothing if it has no rows. */
-    private static void section(
-            TextLines text, Screen screen, String key, String value, Map<String, String> rows, String sentence) {
-        if (!rows.isEmpty()) {
-            var columns = screen.table().add(key, value);
-            rows.forEach(columns::add);
-            text.add("\n" + Messages.joined(sentence) + "\n\n" + columns.text(""));
+    private void addSecretFiles(SecretFiles secrets, @Nullable String directory) {
+        var origins = new TreeMap<String, String>();
+        for (String file : secrets.texts().keySet()) {
+            origins.put(
+                    file,
+                    "those of " + Messages.sentence(secrets.places().getOrDefault(file, "the addresses of routes")));
         }
+        if (origins.isEmpty()) {
+            return;
+        }
+        addTable(
+                "The topology holds no secrets. The servers read them from these files beside `accounts.conf`, and need"
+                        + " no restart for it:",
+                "FILE",
+                "SECRETS",
+                origins);
+        text.add(
+                directory == null
+                        ? "\nImport again with `--secrets DIR` to have them written.\n"
+                        : "\nThey are in " + Messages.of(directory) + ". Copy them to each host first.\n");
     }
 
-    private static void secrets(SecretFiles needed, @Nullable String directory, TextLines text, Screen screen) {
-        var files = new TreeMap<String, String>();
-        needed.texts()
-                .keySet()
-                .forEach(f -> files.put(
-                        f,
-                        "those of " + Messages.sentence(needed.places().getOrDefault(f, "the addresses of routes"))));
-        section(text, screen, "FILE", "SECRETS", files, """
-                The topology holds no secrets. The servers read them from these files beside `accounts.conf`, and need no
-                restart for it:""");
-        if (!files.isEmpty()) {
-            text.add("\n")
-                    .add(
-                            directory == null
-                                    ? "Import again with `--secrets DIR` to have them written.\n"
-                                    : "They are in " + Messages.of(directory) + ". Copy them to each host first.\n");
-        }
-        var kept = new TreeMap<>(needed.kept());
-        kept.replaceAll((name, place) -> Messages.sentence(place));
-        section(text, screen, "VARIABLE", "USED IN", kept, """
-                The servers read these variables of their environment, as now:""");
-        var wanted = new TreeMap<>(needed.wanted());
-        wanted.replaceAll((name, place) -> place.isEmpty()
+    private void addVariables(SecretFiles secrets) {
+        var existing = new TreeMap<>(secrets.kept());
+        existing.replaceAll((name, position) -> Messages.sentence(position));
+        addTable("The servers read these variables of their environment, as now:", "VARIABLE", "USED IN", existing);
+
+        var missing = new TreeMap<>(secrets.wanted());
+        missing.replaceAll((name, position) -> position.isEmpty()
                 ? "the addresses with user and password; copy the example from the compiled file"
-                : "that of " + Messages.sentence(place));
-        section(text, screen, "VARIABLE", "VALUE", wanted, """
-                The topology holds no secrets. Set these variables for the server processes, which read them only when they
-                start:""");
+                : "that of " + Messages.sentence(position));
+        addTable(
+                "The topology holds no secrets. Set these variables for the server processes, which read them only when"
+                        + " they start:",
+                "VARIABLE",
+                "VALUE",
+                missing);
     }
 
-    /**
-     * What a person can do about a setting that the topology does not reproduce.
-     *
-     * @param servers how many servers there are
-     * @param here how many of them have it
-     */
-    private static String fix(SettingChange change, int servers, int here) {
-        switch (change.name() + " " + change.how().word()) {
-            case "cluster.name added" -> {
-                return "Without a name, nats-server makes one up. Write the name that you want as `cluster.name`.";
-            }
-            case "cluster.listen added" -> {
-                return "Nothing to do: with the compiled configuration, the server also listens for routes, so that you"
-                        + " can add servers.";
-            }
-            case "cluster.routes changed" -> {
-                return "Nothing to do if the old routes lead to all servers. The compiled configuration names each"
-                        + " server.";
-            }
-            case "cluster.routes added" -> {
-                return "The files name no routes. Start servers with the compiled configurations without `--routes`.";
-            }
-            default -> {}
+    /** Adds a table below its introduction, unless it has no rows. */
+    private void addTable(String introduction, String keyHeading, String valueHeading, Map<String, String> rows) {
+        if (rows.isEmpty()) {
+            return;
         }
-        if (change.before().matches("(.*:)?[$]\\w+")) {
+        Columns table = screen.table().add(keyHeading, valueHeading);
+        rows.forEach(table::add);
+        text.add("\n" + introduction + "\n\n" + table.text(""));
+    }
+
+    private void addDifferences(Collection<Difference> differences, String source, int serverCount) {
+        if (differences.isEmpty()) {
+            text.add("\nThe compiled configurations mean the same as " + source + ".\n");
+            return;
+        }
+        text.add("\nThe compiled configurations differ from " + source + ":\n\n");
+        for (Difference difference : differences) {
+            long otherPositions = difference.positions().stream().distinct().count() - 1;
+            String others = otherPositions == 0 ? "" : " (and " + otherPositions + " more places)";
+            text.line(
+                    "%s: %s%s",
+                    Messages.sentence(difference.positions().get(0)),
+                    difference.change().told(),
+                    others);
+            text.line("    fix: %s", suggestFix(difference, serverCount));
+        }
+    }
+
+    /** Merges the changes that several servers have in common. */
+    private static Collection<Difference> findDifferences(List<ServerChange> changes, List<ServerConf> servers) {
+        var byDescription = new LinkedHashMap<String, Difference>();
+        for (ServerChange server : changes) {
+            for (ServerChange.Judged setting : server.settings()) {
+                SettingChange change = setting.change();
+                Difference difference = byDescription.computeIfAbsent(
+                        change.told(), unused -> new Difference(change, new ArrayList<>()));
+                difference.positions().add(findPosition(servers, server.name().text(), change.name()));
+            }
+        }
+        return byDescription.values();
+    }
+
+    /** Returns where the server's configuration has the setting, or else the name of the server. */
+    private static String findPosition(List<ServerConf> servers, String serverName, String setting) {
+        return servers.stream()
+                .filter(server -> server.name().equals(serverName))
+                .flatMap(server -> Stream.ofNullable(server.meaning().find(setting)))
+                .map(Object::toString)
+                .findFirst()
+                .orElse(serverName);
+    }
+
+    /** Says what the operator can do about a setting that the topology does not reproduce. */
+    private static String suggestFix(Difference difference, int serverCount) {
+        SettingChange change = difference.change();
+        if (isChangeOf(change, "cluster.name", SettingChange.How.ADDED)) {
+            return "Without a name, nats-server makes one up. Write the name that you want as `cluster.name`.";
+        }
+        if (isChangeOf(change, "cluster.listen", SettingChange.How.ADDED)) {
+            return "Nothing to do: with the compiled configuration, the server also listens for routes, so that you"
+                    + " can add servers.";
+        }
+        if (isChangeOf(change, "cluster.routes", SettingChange.How.CHANGED)) {
+            return "Nothing to do if the old routes lead to all servers. The compiled configuration names each server.";
+        }
+        if (isChangeOf(change, "cluster.routes", SettingChange.How.ADDED)) {
+            return "The files name no routes. Start servers with the compiled configurations without `--routes`.";
+        }
+        if (VARIABLE_REFERENCE.matcher(change.before()).matches()) {
             return "Set this variable for `stretchc import` too: the topology needs the value.";
         }
-        return switch (change.name().replaceFirst("\\..*", "")) {
+        String topLevelKey = change.name().replaceFirst("\\..*", "");
+        return switch (topLevelKey) {
             case "operator", "resolver", "resolver_preload", "resolver_tls", "include", "system_account" ->
                 "Put it into the file that `operator.include` names.";
             case "accounts", "authorization", "no_auth_user" ->
                 "Keep all accounts in a file of your own, and name it in `operator.include`.";
             case "cluster", "tls", "gateway", "leafnodes", "websocket" ->
-                here < servers
-                        ? "Give all servers the same setting; the topology has one for the cluster."
-                        : servers == 1 && change.name().startsWith("cluster")
-                                ? "A server alone gets no cluster. Import the files of all servers together; if they share"
-                                        + " one, copy it for each, with its `server_name`."
-                                : "The topology has no key for this setting.";
+                suggestFixForClusterWideSetting(difference, serverCount);
             default ->
                 change.how() == SettingChange.How.REMOVED
                         ? "Check `--server-version`: settings that the release does not know are left out."
                         : "Write the value that you want into the topology.";
         };
+    }
+
+    private static String suggestFixForClusterWideSetting(Difference difference, int serverCount) {
+        if (difference.positions().size() < serverCount) {
+            return "Give all servers the same setting; the topology has one for the cluster.";
+        }
+        if (serverCount == 1 && difference.change().name().startsWith("cluster")) {
+            return "A server alone gets no cluster. Import the files of all servers together; if they share one, copy it"
+                    + " for each, with its `server_name`.";
+        }
+        return "The topology has no key for this setting.";
+    }
+
+    private static boolean isChangeOf(SettingChange change, String setting, SettingChange.How kind) {
+        return change.name().equals(setting) && change.how() == kind;
     }
 }

@@ -1,36 +1,58 @@
 package io.stretchc.render;
 
-import static io.stretchc.platform.json.JsonResult.all;
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Severity;
+import io.stretchc.language.diag.Span;
 import io.stretchc.platform.json.JsonResult;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
-/** Renders findings as JSON for other programs. {@code format} increases when readers have to change. */
+/** Renders diagnostics as JSON. */
 public final class JsonDiagnostics {
     private JsonDiagnostics() {}
 
-    /** One JSON document. */
+    private record Document(
+            @JsonProperty("errors") long errors,
+            @JsonProperty("warnings") long warnings,
+            @JsonProperty("hints") long hints,
+            @JsonProperty("accepted") int accepted,
+            @JsonProperty("diagnostics") List<DiagnosticJson> diagnostics) {}
+
+    private record DiagnosticJson(
+            @JsonProperty("code") String code,
+            @JsonProperty("severity") String severity,
+            @JsonProperty("file") String file,
+            @JsonUnwrapped Span span,
+            @JsonProperty("message") String message,
+            @JsonProperty("fix") String fix,
+            @JsonProperty("related") List<RelatedJson> related) {}
+
+    private record RelatedJson(
+            @JsonProperty("file") String file,
+            @JsonUnwrapped Span span,
+            @JsonProperty("message") String message) {}
+
     public static String render(DiagnosticView view) {
-        return JsonResult.text(
-                "errors", view.count(Severity.ERROR),
-                "warnings", view.count(Severity.WARNING),
-                "hints", view.count(Severity.HINT),
-                "accepted", view.accepted(),
-                "diagnostics", all(view.diagnostics(), JsonDiagnostics::finding));
+        return JsonResult.document(new Document(
+                view.count(Severity.ERROR),
+                view.count(Severity.WARNING),
+                view.count(Severity.HINT),
+                view.accepted(),
+                view.diagnostics().stream().map(JsonDiagnostics::toJson).toList()));
     }
 
-    private static Map<String, @Nullable Object> finding(Diagnostic d) {
-        return fields(
-                "code", d.code().name(),
-                "severity", d.severity().toString(),
-                "file", d.file(),
-                "", d.span(),
-                "message", d.message(),
-                "fix", d.fix(),
-                "related", all(d.related(), r -> fields("file", r.file(), "", r.span(), "message", r.message())));
+    private static DiagnosticJson toJson(Diagnostic diagnostic) {
+        List<RelatedJson> related = diagnostic.related().stream()
+                .map(r -> new RelatedJson(r.file(), r.span(), r.message()))
+                .toList();
+        return new DiagnosticJson(
+                diagnostic.code().name(),
+                diagnostic.severity().toString(),
+                diagnostic.file(),
+                diagnostic.span(),
+                diagnostic.message(),
+                diagnostic.fix(),
+                related);
     }
 }

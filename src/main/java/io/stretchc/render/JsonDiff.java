@@ -1,60 +1,123 @@
 package io.stretchc.render;
 
-import static io.stretchc.platform.json.JsonResult.all;
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.StreamChange;
 import io.stretchc.change.diff.TopologyDiff;
-import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.render.JsonSurvival.LossJson;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Renders what a change of the topology means, as JSON that {@code schema/diff.schema.json} describes. */
+/** Renders the consequences of a topology change as the JSON that {@code schema/diff.schema.json} describes. */
 public final class JsonDiff {
     private JsonDiff() {}
 
-    /** One JSON document with everything. */
+    private record Document(
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("version") @Nullable ServerVersion version,
+            @JsonProperty("different") boolean different,
+            @JsonProperty("warnings") List<?> warnings,
+            @JsonProperty("servers") List<ServerJson> servers,
+            @JsonProperty("reserves") int standbys,
+            @JsonProperty("accounts") List<AccountsJson> accounts,
+            @JsonProperty("streams") List<StreamJson> streams,
+            @JsonProperty("survival") SurvivalJson survival) {}
+
+    private record ServerJson(
+            @JsonProperty("name") ServerName name,
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("effect") Effect effect,
+            @JsonProperty("former") Optional<ServerName> formerName,
+            @JsonProperty("reason") Optional<String> renameReason,
+            @JsonProperty("settings") List<ServerSettingJson> settings) {}
+
+    private record AccountsJson(
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("settings") List<ServerSettingJson> settings) {}
+
+    private record SettingJson(
+            @JsonProperty("name") String name,
+            @JsonProperty("change") SettingChange.How change,
+            @JsonProperty("before") String before,
+            @JsonProperty("after") String after) {}
+
+    private record ServerSettingJson(
+            @JsonUnwrapped SettingJson setting,
+            @JsonProperty("reloads") boolean reloads,
+            @JsonProperty("basis") String basis) {}
+
+    private record StreamJson(
+            @JsonProperty("account") String account,
+            @JsonProperty("name") String name,
+            @JsonProperty("change") StreamChange.Kind change,
+            @JsonProperty("replicas") StreamChange.Replicas replicas,
+            @JsonProperty("leaving") List<ServerName> leaving,
+            @JsonProperty("copies") int newReplicas,
+            @JsonProperty("bytes") long bytes,
+            @JsonProperty("observed") boolean observed,
+            @JsonProperty("settings") List<SettingJson> settings) {}
+
+    private record SurvivalJson(
+            @JsonProperty("before") List<LossJson> before,
+            @JsonProperty("after") List<LossJson> after) {}
+
     public static String render(TopologyDiff diff) {
-        return JsonResult.text(
-                "cluster", diff.cluster(),
-                "version", diff.running() == null ? null : diff.running().toString(),
-                "different", diff.different(),
-                "warnings", diff.warnings(),
-                "servers", all(diff.servers(), JsonDiff::server),
-                "reserves", diff.reserves(),
-                "accounts", all(diff.accounts(), a -> fields("cluster", a.cluster(), "settings", judged(a.settings()))),
-                "streams", all(diff.streams(), JsonDiff::stream),
-                "survival", fields("before", losses(diff.before()), "after", losses(diff.after())));
+        List<AccountsJson> accounts = diff.accounts().stream()
+                .map(a -> new AccountsJson(a.cluster(), toServerSettings(a.settings())))
+                .toList();
+        return JsonResult.document(new Document(
+                diff.cluster(),
+                diff.running(),
+                diff.different(),
+                diff.warnings(),
+                diff.servers().stream().map(JsonDiff::toServer).toList(),
+                diff.reserves(),
+                accounts,
+                diff.streams().stream().map(JsonDiff::toStream).toList(),
+                new SurvivalJson(JsonSurvival.toLosses(diff.before()), JsonSurvival.toLosses(diff.after()))));
     }
 
-    private static Map<String, @Nullable Object> server(ServerChange server) {
-        ServerChange.Former former = server.former();
-        return fields(
-                "name", server.name(),
-                "cluster", server.cluster(),
-                "effect", server.effect(),
-                "", former == null ? null : fields("former", former.name(), "reason", former.reason()),
-                "settings", judged(server.settings()));
+    private static ServerJson toServer(ServerChange server) {
+        Optional<ServerChange.Former> former = Optional.ofNullable(server.former());
+        return new ServerJson(
+                server.name(),
+                server.cluster(),
+                server.effect(),
+                former.map(ServerChange.Former::name),
+                former.map(ServerChange.Former::reason),
+                toServerSettings(server.settings()));
     }
 
-    private static List<?> judged(List<ServerChange.Judged> settings) {
-        return all(settings, j -> fields("", setting(j.change()), "", j.verdict()));
+    private static List<ServerSettingJson> toServerSettings(List<ServerChange.Judged> settings) {
+        return settings.stream()
+                .map(s -> new ServerSettingJson(
+                        toSetting(s.change()),
+                        s.verdict().reloads(),
+                        s.verdict().basis()))
+                .toList();
     }
 
-    private static Map<String, @Nullable Object> setting(SettingChange change) {
-        return fields("", change, "kind", Optional.empty());
+    private static SettingJson toSetting(SettingChange change) {
+        return new SettingJson(change.name(), change.how(), change.before(), change.after());
     }
 
-    private static Map<String, @Nullable Object> stream(StreamChange stream) {
-        return fields("", stream, "move", Optional.empty(), "settings", all(stream.settings(), JsonDiff::setting));
-    }
-
-    private static List<?> losses(SurvivalTable table) {
-        return all(table.losses(), JsonSurvival::row);
+    private static StreamJson toStream(StreamChange stream) {
+        return new StreamJson(
+                stream.account(),
+                stream.name(),
+                stream.kind(),
+                stream.replicas(),
+                stream.leaving(),
+                stream.copies(),
+                stream.bytes(),
+                stream.observed(),
+                stream.settings().stream().map(JsonDiff::toSetting).toList());
     }
 }

@@ -1,42 +1,97 @@
 package io.stretchc.render;
 
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.status.ClusterStatus;
+import io.stretchc.cluster.status.MetaStatus;
+import io.stretchc.cluster.status.NextStep;
+import io.stretchc.cluster.status.Problem;
 import io.stretchc.cluster.status.ServerStatus;
+import io.stretchc.cluster.status.SiteStatus;
+import io.stretchc.cluster.status.SplitBrain;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Renders a status as JSON for other programs. {@code format} increases when readers have to change. */
+/** Renders the status of a cluster as the JSON that {@code schema/status.schema.json} describes. */
 public final class JsonStatus {
     private JsonStatus() {}
 
-    /** One JSON document with everything but the problems of servers, which the warnings tell. */
+    /** The problems of servers have no key of their own, because the warnings describe them. */
+    private record Document(
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("state") String state,
+            @JsonProperty("headline") String headline,
+            @JsonProperty("meta") MetaStatus meta,
+            @JsonProperty("sites") List<SiteStatus> sites,
+            @JsonProperty("servers") List<ServerJson> servers,
+            @JsonProperty("streams") int streams,
+            @JsonProperty("undeclared_streams") int undeclaredStreams,
+            @JsonProperty("troubles") List<Problem> streamProblems,
+            @JsonProperty("warnings") List<String> warnings,
+            @JsonProperty("next") List<NextStep> next,
+            @JsonProperty("split_brain") Optional<SplitBrain> splitBrain) {}
+
+    private record ServerJson(
+            @JsonProperty("name") ServerName name,
+            @JsonProperty("role") @Nullable String role,
+            @JsonProperty("site") @Nullable SiteName site,
+            @JsonProperty("answers") boolean reachable,
+            @JsonProperty("cut_off") boolean partitioned,
+            @JsonProperty("unheard") boolean partiallyObserved,
+            @JsonProperty("version") @Nullable ServerVersion version,
+            @JsonProperty("jetstream") @Nullable JetStream jetstream,
+            @JsonProperty("meta_leader") boolean metaLeader,
+            @JsonProperty("meta_member") @Nullable Boolean metaMember,
+            @JsonProperty("copies") int replicas,
+            @JsonProperty("leads") int leaders,
+            @JsonProperty("tags_lacking") List<String> missingTags,
+            @JsonProperty("tags_beyond") List<String> extraTags) {}
+
+    private record FailureDocument(
+            @JsonProperty("state") String state,
+            @JsonProperty("headline") String headline) {}
+
     public static String render(ClusterStatus status) {
-        return JsonResult.text(
-                "", status,
-                "state", status.state().title(),
-                "servers", status.servers().stream().map(JsonStatus::server).toList(),
-                "faults", Optional.empty(),
-                "split_brain", Optional.ofNullable(status.splitBrain()));
+        return JsonResult.document(new Document(
+                status.cluster(),
+                status.state().title(),
+                status.headline(),
+                status.meta(),
+                status.sites(),
+                status.servers().stream().map(JsonStatus::toServer).toList(),
+                status.streams(),
+                status.undeclaredStreams(),
+                status.troubles(),
+                status.warnings(),
+                status.next(),
+                Optional.ofNullable(status.splitBrain())));
     }
 
-    /** One JSON document that says why there is no status. */
-    public static String nothing(String state, String why) {
-        return JsonResult.text("state", state, "headline", why);
+    /** Renders the document for a cluster that could not be observed. */
+    public static String nothing(String state, String reason) {
+        return JsonResult.document(new FailureDocument(state, reason));
     }
 
-    private static Map<String, @Nullable Object> server(ServerStatus s) {
-        return fields(
-                "",
-                s,
-                "role",
-                s.role() == null ? null : s.role().title(),
-                "version",
-                s.version() == null ? null : s.version().toString(),
-                "seen",
-                Optional.empty());
+    private static ServerJson toServer(ServerStatus server) {
+        return new ServerJson(
+                server.name(),
+                server.role() == null ? null : server.role().title(),
+                server.site(),
+                server.answers(),
+                server.cutOff(),
+                server.unheard(),
+                server.version(),
+                server.jetstream(),
+                server.metaLeader(),
+                server.metaMember(),
+                server.copies(),
+                server.leads(),
+                server.tagsLacking(),
+                server.tagsBeyond());
     }
 }

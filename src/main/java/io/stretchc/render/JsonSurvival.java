@@ -1,15 +1,18 @@
 package io.stretchc.render;
 
-import static io.stretchc.platform.json.JsonResult.all;
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.stretchc.change.survival.Failures;
 import io.stretchc.change.survival.Group;
 import io.stretchc.change.survival.GroupFate;
 import io.stretchc.change.survival.LossCase;
 import io.stretchc.change.survival.Survival;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,65 +21,136 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Renders a survival table as JSON for other programs. {@code format} increases when readers have to change. */
+/** Renders a survival table as JSON. */
 public final class JsonSurvival {
     private JsonSurvival() {}
 
-    /** One JSON document with everything. */
+    private record Document(
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("meta_group_shared_with") List<String> metaGroupSharedWith,
+            @JsonProperty("observed") boolean observed,
+            @JsonProperty("version") @Nullable ServerVersion version,
+            @JsonProperty("servers") int servers,
+            @JsonProperty("sites") int sites,
+            @JsonProperty("streams") int streams,
+            @JsonProperty("consumers") int consumers,
+            @JsonProperty("losses") List<LossJson> losses,
+            @JsonProperty("any") List<FailuresJson> failures,
+            @JsonProperty("groups") List<GroupLimitsJson> groups) {}
+
+    /** One loss and its effect. */
+    record LossJson(
+            @JsonUnwrapped LostServersJson lost,
+            @JsonProperty("meta") MetaGroupJson meta,
+            @JsonProperty("streams") Map<String, Integer> streams,
+            @JsonProperty("consumers") Map<String, Integer> consumers,
+            @JsonProperty("harmed") List<AffectedGroupJson> affectedGroups,
+            @JsonProperty("recovery") Optional<SurvivalTable.Recovery> recovery) {}
+
+    record LostServersJson(
+            @JsonProperty("sites") List<SiteName> sites,
+            @JsonProperty("servers") Set<ServerName> servers) {}
+
+    record MetaGroupJson(
+            @JsonProperty("fate") GroupFate outcome,
+            @JsonProperty("left") int remainingPeers) {}
+
+    record GroupJson(
+            @JsonProperty("kind") Group.Kind kind,
+            @JsonProperty("account") String account,
+            @JsonProperty("name") String name,
+            @JsonProperty("size") int size,
+            @JsonProperty("placed") boolean placed,
+            @JsonProperty("servers") Collection<ServerName> servers) {}
+
+    record AffectedGroupJson(
+            @JsonUnwrapped GroupJson group,
+            @JsonProperty("fate") GroupFate outcome,
+            @JsonProperty("left") int remainingReplicas,
+            @JsonProperty("left_at_best") int remainingReplicasAtBest) {}
+
+    /** The effects of losing any set of servers of one size. */
+    private record FailuresJson(
+            @JsonProperty("servers") int servers,
+            @JsonProperty("cases") long cases,
+            @JsonProperty("meta_stops") long metaStops,
+            @JsonProperty("a_stream_stops") long streamStops,
+            @JsonProperty("a_stream_is_lost") long streamIsLost,
+            @JsonProperty("worst") LostServersJson worst) {}
+
+    /** A Raft group and the smallest losses that cost it its quorum. */
+    private record GroupLimitsJson(
+            @JsonUnwrapped GroupJson group,
+            @JsonProperty("servers_that_stop_it") int serversThatStopIt,
+            @JsonProperty("sites_that_stop_it") List<List<SiteName>> sitesThatStopIt) {}
+
     public static String render(SurvivalTable table) {
-        return JsonResult.text(
-                "", table,
-                "version", table.version() == null ? null : table.version().toString(),
-                "losses", all(table.losses(), JsonSurvival::row),
-                "any", all(table.failures(), f -> fields("", f, "worst", loss(f.worst()))),
-                "groups",
-                        table.breaking().stream()
-                                .flatMap(b -> b.groups().stream().map(g -> group(g, b)))
-                                .toList());
+        return JsonResult.document(new Document(
+                table.cluster(),
+                table.shares(),
+                table.observed(),
+                table.version(),
+                table.servers(),
+                table.sites(),
+                table.streams(),
+                table.consumers(),
+                toLosses(table),
+                table.failures().stream().map(JsonSurvival::toFailures).toList(),
+                table.breaking().stream().flatMap(JsonSurvival::toGroupLimits).toList()));
     }
 
-    /** One loss with its effect. */
-    static Map<String, @Nullable Object> row(SurvivalTable.Row row) {
+    static List<LossJson> toLosses(SurvivalTable table) {
+        return table.losses().stream().map(JsonSurvival::toLoss).toList();
+    }
+
+    private static LossJson toLoss(SurvivalTable.Row row) {
         Survival.Effect effect = row.effect();
-        return fields(
-                "", loss(effect.loss()),
-                "meta", fields("fate", effect.meta(), "left", effect.votersLeft()),
-                "streams", counts(effect, Group.Kind.STREAM),
-                "consumers", counts(effect, Group.Kind.CONSUMER),
-                "harmed", all(effect.harmed(), g -> harmed(g, effect.loss().servers())),
-                "recovery", Optional.ofNullable(row.recovery()));
+        Set<ServerName> lost = effect.loss().servers();
+        List<AffectedGroupJson> affectedGroups = effect.harmed().stream()
+                .map(group -> new AffectedGroupJson(
+                        toGroup(group), group.fate(lost), group.left(lost), group.leftAtBest(lost)))
+                .toList();
+        return new LossJson(
+                toLostServers(effect.loss()),
+                new MetaGroupJson(effect.meta(), effect.votersLeft()),
+                countByOutcome(effect, Group.Kind.STREAM),
+                countByOutcome(effect, Group.Kind.CONSUMER),
+                affectedGroups,
+                Optional.ofNullable(row.recovery()));
     }
 
-    private static Map<GroupFate, Integer> counts(Survival.Effect effect, Group.Kind kind) {
-        var counts = new LinkedHashMap<GroupFate, Integer>();
-        Stream.of(GroupFate.values()).forEach(v -> counts.put(v, effect.count(kind, v)));
+    private static Map<String, Integer> countByOutcome(Survival.Effect effect, Group.Kind kind) {
+        var counts = new LinkedHashMap<String, Integer>();
+        for (GroupFate outcome : GroupFate.values()) {
+            counts.put(JsonResult.word(outcome), effect.count(kind, outcome));
+        }
         return counts;
     }
 
-    private static Map<String, @Nullable Object> loss(@Nullable LossCase loss) {
+    private static FailuresJson toFailures(Failures failures) {
+        return new FailuresJson(
+                failures.count(),
+                failures.sets(),
+                failures.metaStops(),
+                failures.streamsStop(),
+                failures.streamsLost(),
+                toLostServers(failures.worst()));
+    }
+
+    private static LostServersJson toLostServers(@Nullable LossCase loss) {
         return loss == null
-                ? fields("sites", List.of(), "servers", List.of())
-                : fields("sites", loss.sites(), "servers", loss.servers());
+                ? new LostServersJson(List.of(), Set.of())
+                : new LostServersJson(loss.sites(), loss.servers());
     }
 
-    private static Map<String, @Nullable Object> harmed(Group g, Set<ServerName> lost) {
-        return fields("", group(g), "fate", g.fate(lost), "left", g.left(lost), "left_at_best", g.leftAtBest(lost));
+    private static Stream<GroupLimitsJson> toGroupLimits(Survival.Breaking breaking) {
+        List<List<SiteName>> sites =
+                breaking.losses().stream().map(LossCase::sites).toList();
+        return breaking.groups().stream().map(group -> new GroupLimitsJson(toGroup(group), breaking.servers(), sites));
     }
 
-    private static Map<String, @Nullable Object> group(Group g, Survival.Breaking alike) {
-        return fields(
-                "", group(g),
-                "servers_that_stop_it", alike.servers(),
-                "sites_that_stop_it", all(alike.losses(), LossCase::sites));
-    }
-
-    private static Map<String, @Nullable Object> group(Group g) {
-        return fields(
-                "kind", g.kind(),
-                "account", g.account(),
-                "name", g.name(),
-                "size", g.size(),
-                "placed", g.placed(),
-                "servers", g.servers());
+    private static GroupJson toGroup(Group group) {
+        return new GroupJson(
+                group.kind(), group.account(), group.name(), group.size(), group.placed(), group.servers());
     }
 }

@@ -5,45 +5,50 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** The parts of a text in GitHub-flavoured Markdown. */
+/** Escapes text for GitHub-flavoured Markdown, and builds tables and code fences. */
 final class Markdown {
     /** A code span, which ends with as many backticks as it begins with, or an angle bracket outside of one. */
-    private static final Pattern CODE_OR_ANGLE = Pattern.compile("(?<![`\\\\])(`++).+?(?<!`)\\1(?!`)|[<>]");
+    private static final Pattern CODE_SPAN_OR_ANGLE_BRACKET =
+            Pattern.compile("(?<![`\\\\])(`++).+?(?<!`)\\1(?!`)|[<>]");
 
-    /** What means something in Markdown; underscores do so only at the ends of a word. */
+    /** The characters that are markup. An underscore is markup only at either end of a word. */
     private static final Pattern MARKUP = Pattern.compile("[\\\\`*\\[\\]<>|&~]|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])");
 
     private Markdown() {}
 
-    /** A name from the cluster, in which nothing is markup. */
-    static String plain(String text) {
+    /** Escapes all markup, for names and other text that comes from a topology or a cluster. */
+    static String escapeName(String text) {
         return MARKUP.matcher(Messages.shown(text)).replaceAll("\\\\$0");
     }
 
-    /** A sentence of stretchc, in which backticks are markup: Markdown shows what is between them as it is written. */
-    static String sentence(String text) {
-        return CODE_OR_ANGLE.matcher(Messages.shown(text).replace("|", "\\|")).replaceAll(m -> switch (m.group()) {
+    /** Escapes a message of stretchc. Its backticks stay, because Markdown shows the names between them literally. */
+    static String escapeSentence(String text) {
+        String safeInTables = Messages.shown(text).replace("|", "\\|");
+        return CODE_SPAN_OR_ANGLE_BRACKET.matcher(safeInTables).replaceAll(match -> switch (match.group()) {
             case "<" -> "&lt;";
             case ">" -> "&gt;";
-            default -> Matcher.quoteReplacement(m.group());
+            default -> Matcher.quoteReplacement(match.group());
         });
     }
 
-    /** A fence that is longer than any row of backticks in the commands. */
-    static String fence(List<String> commands) {
+    /** Returns a code fence that is longer than any run of backticks in the lines. */
+    static String fenceFor(List<String> lines) {
+        String code = String.join("\n", lines);
         String fence = "```";
-        while (String.join("\n", commands).contains(fence)) {
+        while (code.contains(fence)) {
             fence = fence + "`";
         }
         return fence;
     }
 
-    /** A table after an empty line; nothing if it has no rows. */
-    static String table(List<String> head, Stream<List<String>> rows) {
-        String text = rows.map(Markdown::row).collect(Collectors.joining());
-        return text.isEmpty() ? "" : "\n" + row(head) + "|" + "---|".repeat(head.size()) + "\n" + text;
+    /** Renders a table of escaped cells after an empty line, or returns an empty string if it has no rows. */
+    static String table(List<String> header, List<List<String>> rows) {
+        if (rows.isEmpty()) {
+            return "";
+        }
+        String separator = "|" + "---|".repeat(header.size()) + "\n";
+        return "\n" + row(header) + separator + rows.stream().map(Markdown::row).collect(Collectors.joining());
     }
 
     private static String row(List<String> cells) {

@@ -3,96 +3,142 @@ package io.stretchc.render;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.render.DiffDescriptions.ServerRow;
+import io.stretchc.render.SurvivalChange.Scope;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Renders what a change of the topology means, for a comment on a pull request: 65,536 characters at most. */
+/**
+ * Renders the consequences of a topology change as a comment on a pull request. Lists are truncated, because GitHub
+ * limits a comment to 65,536 characters.
+ */
 public final class MarkdownDiff {
-    private static final int MOST_ROWS = 20;
+    private static final int MAX_ROWS = 20;
 
     private MarkdownDiff() {}
 
+    // REMOVE: render(diff, DiffBaseline, topologyFile)
+    public static String render(TopologyDiff diff, boolean live, String topologyFile) {
+        return render(diff, live ? DiffBaseline.LIVE_CLUSTER : DiffBaseline.OTHER_TOPOLOGY, topologyFile);
+    }
+
     /**
-     * The whole text as GitHub-flavoured Markdown.
+     * Renders the diff as GitHub-flavoured Markdown.
      *
-     * @param live whether a live cluster is compared with its topology, and not two topologies
-     * @param topology the file after the change, for the commands to run
+     * @param topologyFile the name of the changed topology file, for the commands of the checklist
      */
-    public static String render(TopologyDiff diff, boolean live, String topology) {
-        String cluster = Markdown.plain(diff.cluster());
-        String title = live ? "How " + cluster + " differs from its topology" : "What this change does to " + cluster;
-        return "## " + title + "\n\n"
-                + (diff.different() ? changes(diff, topology) : DiffWords.same(live) + "\n" + warnings(diff.faults()));
+    public static String render(TopologyDiff diff, DiffBaseline baseline, String topologyFile) {
+        String cluster = Markdown.escapeName(diff.cluster());
+        String title = switch (baseline) {
+            case LIVE_CLUSTER -> "How " + cluster + " differs from its topology";
+            case OTHER_TOPOLOGY -> "What this change does to " + cluster;
+        };
+        String body = diff.different()
+                ? renderChanges(diff, topologyFile)
+                : DiffDescriptions.describeNoChange(baseline) + "\n" + renderWarnings(diff.faults());
+        return "## " + title + "\n\n" + body;
     }
 
-    private static String warnings(List<String> warnings) {
-        return warnings.isEmpty()
-                ? ""
-                : DiffWords.first(MOST_ROWS, warnings, "warning").stream()
-                        .map(w -> "- " + Markdown.sentence(w) + "\n")
-                        .collect(Collectors.joining("", "\n", ""));
-    }
+    private static String renderChanges(TopologyDiff diff, String topologyFile) {
+        List<ServerRow> servers = DiffDescriptions.serverRows(diff);
+        List<SurvivalChange> survival = SurvivalChange.findAll(diff);
 
-    private static String changes(TopologyDiff diff, String topology) {
         var text = new TextLines();
-        text.add(DiffWords.summary(diff) + DiffWords.streamSummary(diff) + "\n");
-        text.add(warnings(diff.warnings().stream().map(w -> w.text()).toList()));
-        text.add(servers(diff, false));
-        Stream<List<String>> accounts = diff.accounts().stream()
-                .flatMap(a -> a.settings().stream()
-                        .map(j -> List.of(
-                                Markdown.plain(a.cluster()),
-                                Markdown.sentence(j.change().told()))));
-        text.add(table("\n### Accounts\n", List.of("Cluster", "Change"), accounts));
-        Stream<List<String>> streams = DiffWords.streams(diff).stream()
-                .map(s -> List.of(
-                        s.title(Markdown::plain) + " of " + Markdown.plain(s.account()),
-                        Markdown.sentence(s.change())));
-        text.add(table("\n### Streams\n", List.of("Stream", "Change"), streams));
-        String moves = DiffWords.moves(diff);
-        text.add(moves.isEmpty() ? "" : "\n" + moves + "\n");
+        text.add(DiffDescriptions.summarizeServers(diff) + DiffDescriptions.summarizeStreams(diff) + "\n");
+        text.add(renderWarnings(
+                diff.warnings().stream().map(warning -> warning.text()).toList()));
+        text.add(renderServers(servers, effect -> effect != Effect.RELOAD));
+        text.add(renderAccounts(diff));
+        text.add(renderStreams(diff));
+        DiffDescriptions.adviseOnMoves(diff).ifPresent(advice -> text.add("\n" + advice + "\n"));
+
         text.add("\n### What the cluster survives\n");
-        if (DiffWords.losses(diff).stream().allMatch(DiffWords.Loss::many)) {
-            text.add("\nThe loss of a site or of a server has the same effect as before.\n");
+        String singleLosses = renderSurvival(survival, Scope.SINGLE);
+        text.add(
+                singleLosses.isEmpty()
+                        ? "\nThe loss of a site or of a server has the same effect as before.\n"
+                        : singleLosses);
+        text.add(renderChecklist(diff, topologyFile));
+
+        // Clients hardly notice a reload, so reloads are folded away.
+        String folded = renderServers(servers, effect -> effect == Effect.RELOAD)
+                + renderSurvival(survival, Scope.SEVERAL_SERVERS);
+        if (!folded.isEmpty()) {
+            String summary = "Less important: servers that reload, and the loss of several servers";
+            text.add("\n<details><summary>" + summary + "</summary>\n" + folded + "\n</details>\n");
         }
-        text.add(losses(diff, false) + "\n### Check\n\n");
-        String file = Messages.shown(topology);
+        return text.toString();
+    }
+
+    private static String renderWarnings(List<String> warnings) {
+        if (warnings.isEmpty()) {
+            return "";
+        }
+        return DiffDescriptions.truncate(warnings, MAX_ROWS, "warning").stream()
+                .map(warning -> "- " + Markdown.escapeSentence(warning) + "\n")
+                .collect(Collectors.joining("", "\n", ""));
+    }
+
+    private static String renderServers(List<ServerRow> servers, Predicate<Effect> isIncluded) {
+        List<List<String>> rows = servers.stream()
+                .filter(row -> isIncluded.test(row.effect()))
+                .map(row -> List.of(
+                        Markdown.escapeName(DiffDescriptions.listServers(row.servers())),
+                        row.effect().title(),
+                        row.reasons().stream().map(Markdown::escapeSentence).collect(Collectors.joining("<br>"))))
+                .toList();
+        return renderTable("", List.of("Servers", "To do", "Because of"), rows);
+    }
+
+    private static String renderAccounts(TopologyDiff diff) {
+        var rows = new ArrayList<List<String>>();
+        for (var accounts : diff.accounts()) {
+            for (var setting : accounts.settings()) {
+                rows.add(List.of(
+                        Markdown.escapeName(accounts.cluster()),
+                        Markdown.escapeSentence(setting.change().told())));
+            }
+        }
+        return renderTable("\n### Accounts\n", List.of("Cluster", "Change"), rows);
+    }
+
+    private static String renderStreams(TopologyDiff diff) {
+        List<List<String>> rows = DiffDescriptions.streamRows(diff).stream()
+                .map(row -> List.of(row.title(Markdown::escapeName), Markdown.escapeSentence(row.change())))
+                .toList();
+        return renderTable("\n### Streams\n", List.of("Stream", "Change"), rows);
+    }
+
+    private static String renderSurvival(List<SurvivalChange> changes, Scope scope) {
+        List<List<String>> rows = changes.stream()
+                .filter(change -> change.failure().scope() == scope)
+                .map(change -> List.of(
+                        Markdown.escapeName(change.failure().name()),
+                        Markdown.escapeSentence(change.before()),
+                        Markdown.escapeSentence(change.after())))
+                .toList();
+        return renderTable("", List.of("Loss of", "Before", "After"), rows);
+    }
+
+    private static String renderChecklist(TopologyDiff diff, String topologyFile) {
+        String file = Messages.shown(topologyFile);
+        var text = new TextLines().add("\n### Check\n\n");
         if (diff.servers().stream().anyMatch(s -> s.effect() == Effect.RESTART || s.effect() == Effect.GONE)) {
             text.line("- [ ] Before each server is stopped: `stretchc ok-to-stop SERVER %s`", file);
         }
-        text.line("- [ ] After the change: `stretchc verify %s`", file);
-        String rest = servers(diff, true) + losses(diff, true);
-        String title = "Less important: servers that reload, and the loss of several servers";
-        return rest.isEmpty()
-                ? text.toString()
-                : text + "\n<details><summary>" + title + "</summary>\n" + rest + "\n</details>\n";
+        return text.line("- [ ] After the change: `stretchc verify %s`", file).toString();
     }
 
-    /** What is to be done to servers: clients hardly notice a reload. */
-    private static String servers(TopologyDiff diff, boolean reload) {
-        Stream<List<String>> rows = DiffWords.servers(diff).stream()
-                .filter(s -> reload == (s.effect() == Effect.RELOAD))
-                .map(s -> List.of(
-                        Markdown.plain(DiffWords.names(s.names())),
-                        s.effect().title(),
-                        s.reasons().stream().map(Markdown::sentence).collect(Collectors.joining("<br>"))));
-        return table("", List.of("Servers", "To do", "Because of"), rows);
-    }
-
-    private static String losses(TopologyDiff diff, boolean many) {
-        Stream<List<String>> rows = DiffWords.losses(diff).stream()
-                .filter(l -> l.many() == many)
-                .map(l ->
-                        List.of(Markdown.plain(l.name()), Markdown.sentence(l.before()), Markdown.sentence(l.after())));
-        return table("", List.of("Loss of", "Before", "After"), rows);
-    }
-
-    /** A table under its title; nothing if it has no rows. */
-    private static String table(String title, List<String> head, Stream<List<String>> rows) {
-        List<List<String>> all = rows.toList();
-        int more = all.size() - MOST_ROWS;
-        String rest = more > 0 ? "\nand " + more + " more; `--format json` lists all.\n" : "";
-        return all.isEmpty() ? "" : title + Markdown.table(head, all.stream().limit(MOST_ROWS)) + rest;
+    /** Renders a truncated table below its heading, or returns an empty string if it has no rows. */
+    private static String renderTable(String heading, List<String> header, List<List<String>> rows) {
+        if (rows.isEmpty()) {
+            return "";
+        }
+        String table =
+                heading + Markdown.table(header, rows.stream().limit(MAX_ROWS).toList());
+        int omitted = rows.size() - MAX_ROWS;
+        return omitted > 0 ? table + "\nand " + omitted + " more; `--format json` lists all.\n" : table;
     }
 }

@@ -6,36 +6,44 @@ import io.stretchc.language.diag.Messages;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Renders a survival table for a pull request. */
+/** Renders a survival table as GitHub-flavoured Markdown, for a pull request. */
 public final class MarkdownSurvival {
     private MarkdownSurvival() {}
 
-    /** The table as GitHub-flavoured Markdown. */
     public static String render(SurvivalTable table) {
         var text = new TextLines();
-        text.line("# What %s survives", Markdown.plain(table.cluster())).add("\n");
-        text.line("%s.", Markdown.plain(SurvivalWords.basis(table)));
-        String scope = SurvivalWords.scope(table);
-        text.add(scope.isEmpty() ? "" : "\n" + Markdown.sentence(scope) + "\n");
-        List<List<String>> losses = SurvivalWords.losses(table);
-        text.add(Markdown.table(losses.get(0), losses.stream().skip(1).map(MarkdownSurvival::cells)));
+        text.line("# What %s survives", Markdown.escapeName(table.cluster())).add("\n");
+        text.line("%s.", Markdown.escapeName(SurvivalDescriptions.describeInput(table)));
+        SurvivalDescriptions.findGatewayCaveat(table)
+                .ifPresent(caveat -> text.add("\n" + Markdown.escapeSentence(caveat) + "\n"));
+        List<List<String>> losses = SurvivalDescriptions.lossRows(table).stream()
+                .map(MarkdownSurvival::escapeLossRow)
+                .toList();
+        text.add(Markdown.table(SurvivalDescriptions.lossHeader(table), losses));
+
         text.add("\n## Any servers at once\n\n");
-        for (Failures f : table.failures()) {
-            String effect = Markdown.plain(SurvivalWords.failures(f));
-            text.line("- The loss of any %s %s.", Messages.count(f.count(), "server"), effect);
+        for (Failures failures : table.failures()) {
+            String effect = Markdown.escapeName(SurvivalDescriptions.describeFailures(failures));
+            text.line("- The loss of any %s %s.", Messages.count(failures.count(), "server"), effect);
         }
+
         text.add("\n## What stops a group\n");
-        return text.add(Markdown.table(
-                        List.of("Group", "Members", "Stopped by the loss of"),
-                        SurvivalWords.groups(table).stream()
-                                .map(g -> g.stream().map(Markdown::plain).toList())))
+        List<List<String>> groups = SurvivalDescriptions.groupRows(table).stream()
+                .map(MarkdownSurvival::escapeNames)
+                .toList();
+        return text.add(Markdown.table(List.of("Group", "Members", "Stopped by the loss of"), groups))
                 .toString();
     }
 
-    /** Only the last cell, the recovery, contains commands. */
-    private static List<String> cells(List<String> words) {
-        var cells = new ArrayList<>(words.stream().map(Markdown::plain).toList());
-        cells.set(cells.size() - 1, Markdown.sentence(words.get(cells.size() - 1)));
-        return cells;
+    /** The last cell describes the recovery, and is the only one with commands in backticks. */
+    private static List<String> escapeLossRow(List<String> cells) {
+        int last = cells.size() - 1;
+        var escaped = new ArrayList<>(escapeNames(cells.subList(0, last)));
+        escaped.add(Markdown.escapeSentence(cells.get(last)));
+        return escaped;
+    }
+
+    private static List<String> escapeNames(List<String> cells) {
+        return cells.stream().map(Markdown::escapeName).toList();
     }
 }

@@ -11,88 +11,115 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Draws a topology as a Mermaid flowchart, which GitHub and GitLab show in Markdown. */
-public record MermaidGraph(ResolvedTopology topology, TextLines text) {
-    /** The whole flowchart. */
+/** Draws a topology as a Mermaid flowchart, which GitHub and GitLab display in Markdown. */
+public final class MermaidGraph {
+    private static final String SPECIAL_CHARACTERS = "\"<>&#`";
+
+    private final ResolvedTopology topology;
+    private final TextLines text = new TextLines();
+
+    private MermaidGraph(ResolvedTopology topology) {
+        this.topology = topology;
+    }
+
     public static String render(ResolvedTopology topology) {
-        var graph = new MermaidGraph(topology, new TextLines());
+        var graph = new MermaidGraph(topology);
         graph.text.line("flowchart TB");
-        graph.cluster();
-        graph.placements();
-        graph.neighbours();
+        graph.drawCluster();
+        graph.drawPlacements();
+        graph.drawConnectedClusters();
         return graph.text.line("  classDef ready stroke-dasharray: 4 3").toString();
     }
 
-    private void cluster() {
-        text.line("  subgraph cluster[%s]", quoted(topology.backbone().name()));
+    private void drawCluster() {
+        text.line("  subgraph cluster[%s]", quote(topology.backbone().name()));
         List<Site> sites = topology.source().sites();
         for (int i = 0; i < sites.size(); i++) {
-            Site site = sites.get(i);
-            text.line("    subgraph site%s[%s]", i, quoted(GraphWords.site(site)));
-            for (ServerModel s : topology.backbone().in(site.name())) {
-                String tags = String.join("\n", GraphWords.tags(topology, site, s));
-                node("      ", id(s), s.name() + (tags.isEmpty() ? "" : "\n" + tags));
-            }
-            List<String> reserves = GraphWords.reserves(topology, site);
-            if (!reserves.isEmpty()) {
-                node("      ", "ready" + i, String.join("\n", reserves));
-                text.line("      class ready%s ready", i);
-            }
-            text.line("    end");
+            drawSite(sites.get(i), i);
         }
         text.line("  end");
     }
 
-    /** A line to a site where all its servers take the streams, else to each server that does. */
-    private void placements() {
+    private void drawSite(Site site, int index) {
+        text.line("    subgraph site%s[%s]", index, quote(GraphLabels.siteLabel(site)));
+        for (ServerModel server : topology.backbone().in(site.name())) {
+            String tags = String.join("\n", GraphLabels.distinguishingTags(topology, site, server));
+            drawNode("      ", nodeId(server), server.name() + (tags.isEmpty() ? "" : "\n" + tags));
+        }
+        String standbys = GraphLabels.standbyLabels(topology, site).stream()
+                .map(label -> label.role() + " " + label.servers())
+                .collect(Collectors.joining("\n"));
+        if (!standbys.isEmpty()) {
+            drawNode("      ", "ready" + index, standbys);
+            text.line("      class ready%s ready", index);
+        }
+        text.line("    end");
+    }
+
+    private void drawPlacements() {
         List<Placement> placements = topology.source().placements();
-        List<Site> sites = topology.source().sites();
         for (int i = 0; i < placements.size(); i++) {
             Placement placement = placements.get(i);
-            var ends = new ArrayList<String>();
-            for (int s = 0; s < sites.size(); s++) {
-                List<ServerModel> servers = topology.backbone().in(sites.get(s).name());
-                List<String> taking = servers.stream()
-                        .filter(m -> GraphWords.takes(placement, m))
-                        .map(this::id)
-                        .toList();
-                boolean all = !taking.isEmpty() && taking.size() == servers.size();
-                ends.addAll(all ? List.of("site" + s) : taking);
-            }
-            node("  ", "placement" + i, GraphWords.placement(topology, placement));
-            if (!ends.isEmpty()) {
-                text.line("  placement%s -.- %s", i, String.join(" & ", ends));
+            drawNode("  ", "placement" + i, GraphLabels.placementLabel(topology, placement));
+            List<String> hosts = findHostNodeIds(placement);
+            if (!hosts.isEmpty()) {
+                text.line("  placement%s -.- %s", i, String.join(" & ", hosts));
             }
         }
     }
 
-    private void neighbours() {
-        List<ClusterModel> leafs = topology.leafClusters();
-        for (int i = 0; i < leafs.size(); i++) {
-            node("  ", "leaf" + i, GraphWords.leaf(leafs.get(i)));
+    /** Returns the servers that match the placement. A site stands for its servers if all of them match. */
+    private List<String> findHostNodeIds(Placement placement) {
+        var nodeIds = new ArrayList<String>();
+        List<Site> sites = topology.source().sites();
+        for (int i = 0; i < sites.size(); i++) {
+            List<ServerModel> servers = topology.backbone().in(sites.get(i).name());
+            List<String> matching = servers.stream()
+                    .filter(server -> GraphLabels.canHost(server, placement))
+                    .map(this::nodeId)
+                    .toList();
+            if (!matching.isEmpty() && matching.size() == servers.size()) {
+                nodeIds.add("site" + i);
+            } else {
+                nodeIds.addAll(matching);
+            }
+        }
+        return nodeIds;
+    }
+
+    private void drawConnectedClusters() {
+        List<ClusterModel> leafClusters = topology.leafClusters();
+        for (int i = 0; i < leafClusters.size(); i++) {
+            drawNode("  ", "leaf" + i, GraphLabels.leafClusterLabel(leafClusters.get(i)));
             text.line("  leaf%s -->|leaf nodes| cluster", i);
         }
-        List<GatewaySpec.Remote> others = GraphWords.others(topology);
-        for (int i = 0; i < others.size(); i++) {
-            node("  ", "other" + i, "cluster " + others.get(i).name());
+        List<GatewaySpec.Remote> remotes = GraphLabels.gatewayRemotes(topology);
+        for (int i = 0; i < remotes.size(); i++) {
+            drawNode("  ", "other" + i, "cluster " + remotes.get(i).name());
             text.line("  other%s <-->|gateway| cluster", i);
         }
     }
 
-    private String id(ServerModel server) {
+    private String nodeId(ServerModel server) {
         return "server" + topology.backbone().servers().indexOf(server);
     }
 
-    private void node(String indent, String id, String label) {
-        text.add(indent + id + "[" + quoted(label) + "]\n");
+    private void drawNode(String indent, String id, String label) {
+        text.add(indent + id + "[" + quote(label) + "]\n");
     }
 
-    /** A label; Mermaid knows the entities of HTML with a number sign, and no other escapes. */
-    private static String quoted(String label) {
-        return label.codePoints()
-                .mapToObj(c -> c == '\n'
-                        ? "<br/>"
-                        : "\"<>&#`".indexOf(c) >= 0 ? "#" + c + ";" : Messages.shown(Character.toString(c)))
-                .collect(Collectors.joining("", "\"", "\""));
+    private static String quote(String label) {
+        return label.codePoints().mapToObj(MermaidGraph::escape).collect(Collectors.joining("", "\"", "\""));
+    }
+
+    /** The only escapes that Mermaid has are numeric HTML entities, written without the ampersand. */
+    private static String escape(int codePoint) {
+        if (codePoint == '\n') {
+            return "<br/>";
+        }
+        if (SPECIAL_CHARACTERS.indexOf(codePoint) >= 0) {
+            return "#" + codePoint + ";";
+        }
+        return Messages.shown(Character.toString(codePoint));
     }
 }

@@ -19,176 +19,222 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders a status as OpenMetrics. All metrics are gauges, and no sample has a timestamp: so the text is valid in the
- * older format of Prometheus, too, the only one that the node exporter reads from files.
+ * Renders the status of a cluster as OpenMetrics. All metrics are gauges, and no sample has a timestamp. That keeps the
+ * text valid in the older Prometheus format too, which is the only one that the node exporter reads from files.
  */
 public final class MetricsStatus {
+    private static final int NANOSECOND_DIGITS = 9;
+
     private final TextLines text = new TextLines();
     private final String cluster;
-    private String gauge = "";
 
     private MetricsStatus(String cluster) {
         this.cluster = cluster;
     }
 
+    private record Label(String name, String value) {
+        String render() {
+            return name + "=\""
+                    + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
+        }
+    }
+
+    /** A metric whose header is written. Its samples must be added before the next metric begins. */
+    private final class Gauge {
+        private final String name;
+
+        private Gauge(String name) {
+            this.name = name;
+        }
+
+        /** Adds a sample with the label of the cluster and the given ones. */
+        void addSample(Object value, Label... labels) {
+            String allLabels = Stream.concat(Stream.of(new Label("cluster", cluster)), Stream.of(labels))
+                    .map(Label::render)
+                    .collect(Collectors.joining(","));
+            text.add(name + "{" + allLabels + "} " + value + "\n");
+        }
+
+        void addServerSamples(List<ServerStatus> servers, ToLongFunction<ServerStatus> value) {
+            for (ServerStatus server : servers) {
+                String site = server.site() == null ? "" : server.site().text();
+                addSample(
+                        value.applyAsLong(server),
+                        new Label("site", site),
+                        new Label("server", server.name().text()));
+            }
+        }
+    }
+
     /**
-     * The whole text.
+     * Renders all metrics.
      *
-     * @param saved up to when the messages of streams are in a backup; empty if nobody asked
-     * @param at when the cluster was observed; null if that is not known, as with a snapshot
+     * @param backedUpUntil for each stream, the time up to which a backup has its messages; empty without {@code --backups}
+     * @param observedAt when the cluster was observed, or null if that is unknown, as for a snapshot file
      */
     public static String render(
-            ClusterStatus status, Reserve reserve, SortedMap<StreamId, Instant> saved, @Nullable Instant at) {
+            ClusterStatus status,
+            Reserve faultTolerance,
+            SortedMap<StreamId, Instant> backedUpUntil,
+            @Nullable Instant observedAt) {
         var metrics = new MetricsStatus(status.cluster());
-        if (at != null) {
-            metrics.gauge("last_look_timestamp_seconds", "Time of the last successful look at the cluster.");
-            metrics.sample(at.getEpochSecond());
+        if (observedAt != null) {
+            metrics.beginGauge("last_look_timestamp_seconds", "Time of the last successful look at the cluster.")
+                    .addSample(observedAt.getEpochSecond());
         }
-        metrics.cluster(status.state(), status.meta());
-        metrics.servers(
-                status.servers().stream().filter(s -> s.role() == Role.SERVER).toList());
-        metrics.distances(status.servers());
-        metrics.streams(status, reserve);
-        metrics.gauge(
-                "site_loss_survivable", "Whether every replicated group keeps its majority if this site is lost now.");
-        reserve.sites().forEach((site, survives) -> metrics.sample(flag(survives), "site", site.text()));
-        if (!saved.isEmpty()) {
-            metrics.gauge(
-                    "stream_saved_timestamp_seconds",
-                    "With --backups: time up to which a backup has the messages of a stream; 0 without a backup.");
-            saved.forEach((stream, time) ->
-                    metrics.sample(time.getEpochSecond(), "account", stream.account(), "stream", stream.name()));
-        }
+        metrics.addClusterState(status.state());
+        metrics.addMetaGroup(status.meta());
+        metrics.addServers(status.servers().stream()
+                .filter(server -> server.role() == Role.SERVER)
+                .toList());
+        metrics.addRoundTripTimes(status.servers());
+        metrics.beginGauge("streams", "Streams that were seen.").addSample(status.streams());
+        metrics.addProblemCounts(status);
+        metrics.addFaultTolerance(faultTolerance);
+        metrics.addBackupTimes(backedUpUntil);
         return metrics.text.add("# EOF\n").toString();
     }
 
-    private void cluster(ClusterState now, MetaStatus meta) {
-        gauge("cluster_state", "1 for the state that the cluster is in, 0 for the others.");
-        Stream.of(ClusterState.values()).forEach(s -> sample(flag(s == now), "state", JsonResult.word(s)));
-        if (meta.size() > 0) {
-            gauge("meta_members", "Members that the meta group counts.");
-            sample(meta.size());
-            gauge("meta_quorum_margin", "Further members that the meta group can lose; below 0, it cannot decide.");
-            sample(meta.live() - meta.needed());
-            gauge(
-                    "meta_rescue",
-                    "Whether a rescue is running, so that the majority rule does not protect the cluster.");
-            sample(flag(meta.rescue()));
+    private void addClusterState(ClusterState current) {
+        Gauge gauge = beginGauge("cluster_state", "1 for the state that the cluster is in, 0 for the others.");
+        for (ClusterState state : ClusterState.values()) {
+            gauge.addSample(oneIf(state == current), new Label("state", JsonResult.word(state)));
         }
     }
 
-    private void servers(List<ServerStatus> all) {
-        gauge("server_up", "Whether a server of the topology answers, or is heard by the meta leader.");
-        each(all, s -> flag(s.answers() || s.unheard()));
-        gauge("server_cut_off", "Whether a server accepts connections but is not reachable through the cluster.");
-        each(all, s -> flag(s.cutOff()));
-        gauge(
-                "server_jetstream_disabled",
-                "Whether a server answers but has JetStream off, as after its disk was full.");
-        each(all, s -> flag(s.jetstream() == JetStream.DISABLED));
-        gauge("server_meta_leader", "Whether a server leads the meta group.");
-        each(all, s -> flag(s.metaLeader()));
-        gauge("server_slow_links", "Routes and gateways that a server has closed since its start, as too slow.");
-        each(all, s -> s.seen() == null ? 0 : s.seen().slow());
-        gauge("server_start_time_seconds", "Time at which a server was started.");
-        List<ServerStatus> started =
-                all.stream().filter(s -> s.started() != null).toList();
-        each(started, s -> OffsetDateTime.parse(s.started()).toEpochSecond());
+    private void addMetaGroup(MetaStatus meta) {
+        if (meta.size() == 0) {
+            return;
+        }
+        beginGauge("meta_members", "Members that the meta group counts.").addSample(meta.size());
+        beginGauge("meta_quorum_margin", "Further members that the meta group can lose; below 0, it cannot decide.")
+                .addSample(meta.live() - meta.needed());
+        beginGauge(
+                        "meta_rescue",
+                        "Whether a rescue is running, so that the majority rule does not protect the cluster.")
+                .addSample(oneIf(meta.rescue()));
     }
 
-    /** Of several routes between two sites, the fastest tells the distance. */
-    private void distances(List<ServerStatus> servers) {
-        gauge(
+    private void addServers(List<ServerStatus> servers) {
+        beginGauge("server_up", "Whether a server of the topology answers, or is heard by the meta leader.")
+                .addServerSamples(servers, s -> oneIf(s.answers() || s.unheard()));
+        beginGauge("server_cut_off", "Whether a server accepts connections but is not reachable through the cluster.")
+                .addServerSamples(servers, s -> oneIf(s.cutOff()));
+        beginGauge(
+                        "server_jetstream_disabled",
+                        "Whether a server answers but has JetStream off, as after its disk was full.")
+                .addServerSamples(servers, s -> oneIf(s.jetstream() == JetStream.DISABLED));
+        beginGauge("server_meta_leader", "Whether a server leads the meta group.")
+                .addServerSamples(servers, s -> oneIf(s.metaLeader()));
+        beginGauge("server_slow_links", "Routes and gateways that a server has closed since its start, as too slow.")
+                .addServerSamples(servers, s -> s.seen() == null ? 0 : s.seen().slow());
+        List<ServerStatus> withStartTime =
+                servers.stream().filter(s -> s.started() != null).toList();
+        beginGauge("server_start_time_seconds", "Time at which a server was started.")
+                .addServerSamples(
+                        withStartTime, s -> OffsetDateTime.parse(s.started()).toEpochSecond());
+    }
+
+    private void addRoundTripTimes(List<ServerStatus> servers) {
+        Gauge gauge = beginGauge(
                 "site_round_trip_seconds",
                 "Time that a message between two sites and its answer take, on the best route.");
-        var sites = new TreeMap<ServerName, String>();
-        servers.stream()
-                .filter(s -> s.site() != null)
-                .forEach(s -> sites.put(s.name(), s.site().text()));
-        var best = new TreeMap<List<String>, Duration>(Comparator.comparing(List::toString));
+        findFastestRoutes(servers).forEach((sitePair, time) -> {
+            String seconds = BigDecimal.valueOf(time.toNanos(), NANOSECOND_DIGITS)
+                    .stripTrailingZeros()
+                    .toPlainString();
+            gauge.addSample(seconds, new Label("site", sitePair.get(0)), new Label("to", sitePair.get(1)));
+        });
+    }
+
+    /** Returns the shortest round-trip time of any route between two sites, by the sorted pair of their names. */
+    private static Map<List<String>, Duration> findFastestRoutes(List<ServerStatus> servers) {
+        var siteByServer = new TreeMap<ServerName, String>();
         for (ServerStatus server : servers) {
-            String one = sites.get(server.name());
-            for (Trip trip : server.trips()) {
-                String other = sites.get(trip.to());
-                if (one != null && other != null && !one.equals(other)) {
-                    best.merge(
-                            Stream.of(one, other).sorted().toList(), trip.time(), (a, b) -> a.compareTo(b) < 0 ? a : b);
+            if (server.site() != null) {
+                siteByServer.put(server.name(), server.site().text());
+            }
+        }
+        var fastest = new TreeMap<List<String>, Duration>(Comparator.comparing(List::toString));
+        for (ServerStatus server : servers) {
+            String fromSite = siteByServer.get(server.name());
+            for (Trip route : server.trips()) {
+                String toSite = siteByServer.get(route.to());
+                if (fromSite != null && toSite != null && !fromSite.equals(toSite)) {
+                    List<String> sitePair = Stream.of(fromSite, toSite).sorted().toList();
+                    fastest.merge(sitePair, route.time(), BinaryOperator.minBy(Comparator.<Duration>naturalOrder()));
                 }
             }
         }
-        best.forEach((pair, time) -> sample(
-                BigDecimal.valueOf(time.toNanos(), 9).stripTrailingZeros().toPlainString(),
-                "site",
-                pair.get(0),
-                "to",
-                pair.get(1)));
+        return fastest;
     }
 
-    private void each(List<ServerStatus> servers, ToLongFunction<ServerStatus> value) {
-        for (ServerStatus s : servers) {
-            String site = s.site() == null ? "" : s.site().text();
-            sample(value.applyAsLong(s), "site", site, "server", s.name().text());
+    private void addProblemCounts(ClusterStatus status) {
+        Gauge streams = beginGauge("streams_in_trouble", "Streams that have this problem.");
+        for (ProblemKind kind : ProblemKind.values()) {
+            if (!kind.ofServers()) {
+                streams.addSample(
+                        Problem.streams(status.troubles(), problem -> problem.reason() == kind),
+                        new Label("trouble", JsonResult.word(kind)));
+            }
         }
-    }
-
-    private void streams(ClusterStatus status, Reserve reserve) {
-        gauge("streams", "Streams that were seen.");
-        sample(status.streams());
-        gauge("streams_in_trouble", "Streams that have this problem.");
-        troubles(status, false);
-        gauge("servers_in_trouble", "Servers that have this problem.");
-        troubles(status, true);
-        if (reserve.streams().isPresent()) {
-            gauge(
-                    "stream_quorum_margin",
-                    "Further replicas that any replicated stream can lose; below 0, one has stopped.");
-            sample(reserve.streams().getAsInt());
-        }
-    }
-
-    private void troubles(ClusterStatus status, boolean ofServers) {
-        for (ProblemKind reason : ProblemKind.values()) {
-            if (reason.ofServers() == ofServers) {
-                long count = ofServers
-                        ? Math.max(
-                                Problem.servers(status.faults(), reason).size(),
-                                Problem.has(status.faults(), reason) ? 1 : 0)
-                        : Problem.streams(status.troubles(), t -> t.reason() == reason);
-                sample(count, "trouble", JsonResult.word(reason));
+        Gauge servers = beginGauge("servers_in_trouble", "Servers that have this problem.");
+        for (ProblemKind kind : ProblemKind.values()) {
+            if (kind.ofServers()) {
+                // A problem that names no server counts as one, so that its alert fires.
+                long count = Math.max(
+                        Problem.servers(status.faults(), kind).size(), oneIf(Problem.has(status.faults(), kind)));
+                servers.addSample(count, new Label("trouble", JsonResult.word(kind)));
             }
         }
     }
 
-    /** Begins a metric; one that ends in its unit says so. */
-    private void gauge(String name, String help) {
-        gauge = "stretchc_" + name;
-        text.line("# HELP %s %s", gauge, help).line("# TYPE %s gauge", gauge);
+    private void addFaultTolerance(Reserve faultTolerance) {
+        if (faultTolerance.streams().isPresent()) {
+            beginGauge(
+                            "stream_quorum_margin",
+                            "Further replicas that any replicated stream can lose; below 0, one has stopped.")
+                    .addSample(faultTolerance.streams().getAsInt());
+        }
+        Gauge gauge = beginGauge(
+                "site_loss_survivable", "Whether every replicated group keeps its majority if this site is lost now.");
+        faultTolerance
+                .sites()
+                .forEach((site, survives) -> gauge.addSample(oneIf(survives), new Label("site", site.text())));
+    }
+
+    private void addBackupTimes(SortedMap<StreamId, Instant> backedUpUntil) {
+        if (backedUpUntil.isEmpty()) {
+            return;
+        }
+        Gauge gauge = beginGauge(
+                "stream_saved_timestamp_seconds",
+                "With --backups: time up to which a backup has the messages of a stream; 0 without a backup.");
+        backedUpUntil.forEach((stream, time) -> gauge.addSample(
+                time.getEpochSecond(), new Label("account", stream.account()), new Label("stream", stream.name())));
+    }
+
+    /** Writes the header of a metric. One whose name ends in {@code _seconds} declares that unit. */
+    private Gauge beginGauge(String shortName, String help) {
+        String name = "stretchc_" + shortName;
+        text.line("# HELP %s %s", name, help).line("# TYPE %s gauge", name);
         if (name.endsWith("_seconds")) {
-            text.line("# UNIT %s seconds", gauge);
+            text.line("# UNIT %s seconds", name);
         }
+        return new Gauge(name);
     }
 
-    /** A sample of the metric that was begun last, with the cluster and these labels: names and values in turn. */
-    private void sample(Object value, String... labels) {
-        var all = new StringBuilder("cluster=\"" + escaped(cluster) + "\"");
-        for (int i = 0; i < labels.length; i += 2) {
-            all.append("," + labels[i] + "=\"" + escaped(labels[i + 1]) + "\"");
-        }
-        text.add(gauge + "{" + all + "} " + value + "\n");
-    }
-
-    private static long flag(boolean value) {
-        return value ? 1 : 0;
-    }
-
-    private static String escaped(String label) {
-        return label.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+    private static long oneIf(boolean condition) {
+        return condition ? 1 : 0;
     }
 }

@@ -1,9 +1,8 @@
 package io.stretchc.render;
 
-import static io.stretchc.platform.json.JsonResult.all;
-import static io.stretchc.platform.json.JsonResult.fields;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.journal.StepState;
@@ -12,116 +11,167 @@ import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What the pages about a plan show, as values of their templates.
+ * Builds the variables that the templates {@code plan.html.j2} and {@code plan.md.j2} share.
  *
- * @param name escapes what is a name as a whole
- * @param sentence marks the names in a sentence, which stand in backticks
- * @param basis what the plan was made from
+ * @param <S> how the template takes a sentence
+ * @param formatName escapes a text in which nothing is markup
+ * @param formatSentence converts a sentence whose names are in backticks
  */
-record PlanPage(PlanView view, UnaryOperator<String> name, Function<String, ?> sentence, Basis basis) {
+record PlanPage<S>(PlanView view, Source source, UnaryOperator<String> formatName, Function<String, S> formatSentence) {
     /** What a plan was made from. */
-    enum Basis {
-        /** A live cluster. */
+    enum Source {
+        /** A snapshot of a cluster. */
         OBSERVATION,
-        /** The topology alone: its message counts and sequences are placeholders, and are not shown. */
+        /** The topology alone. Message counts and sequences are then placeholders, and are not shown. */
         TOPOLOGY
     }
 
-    PlanPage(PlanView view, UnaryOperator<String> name, Function<String, ?> sentence) {
-        this(view, name, sentence, Basis.OBSERVATION);
-    }
+    record Variables<S>(
+            @JsonProperty("headline") String headline,
+            @JsonProperty("step_summary") String stepSummary,
+            @JsonProperty("contexts_note") String contextsNote,
+            @JsonProperty("omitted_commands_note") S omittedCommandsNote,
+            @JsonProperty("progress") String progress,
+            @JsonProperty("no_loss") String noLoss,
+            @JsonProperty("losses") List<LossVariables<S>> losses,
+            @JsonProperty("warnings") List<S> warnings,
+            @JsonProperty("groups") List<GroupVariables<S>> groups,
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("version") String version,
+            @JsonProperty("technique") String technique,
+            @JsonProperty("reason") S reason) {}
 
-    Map<String, @Nullable Object> values() {
+    record LossVariables<S>(
+            @JsonProperty("name") String name,
+            @JsonProperty("account") String account,
+            @JsonProperty("outcome") String outcome,
+            @JsonProperty("loses_data") boolean losesData,
+            @JsonProperty("explanation") S explanation,
+            @JsonProperty("other_count") int otherCount,
+            @JsonProperty("other_names") String otherNames) {}
+
+    record GroupVariables<S>(
+            @JsonProperty("first_number") int firstNumber,
+            @JsonProperty("number_range") String numberRange,
+            @JsonProperty("title") String title,
+            @JsonProperty("risk") Risk risk,
+            @JsonProperty("risk_label") String riskLabel,
+            @JsonProperty("point_of_no_return") boolean pointOfNoReturn,
+            @JsonProperty("progress") String progress,
+            @JsonProperty("state_class") String stateClass,
+            @JsonProperty("expanded") boolean expanded,
+            @JsonProperty("first_round") List<StepVariables<S>> firstRound,
+            @JsonProperty("manual_steps") List<ManualStepVariables<S>> manualSteps,
+            @JsonProperty("omitted_steps") int omittedSteps) {}
+
+    record StepVariables<S>(
+            @JsonProperty("timeout") String timeout,
+            @JsonProperty("reason") S reason,
+            @JsonProperty("before") List<S> before,
+            @JsonProperty("after") List<S> after,
+            @JsonProperty("undo") S undo) {}
+
+    record ManualStepVariables<S>(
+            @JsonProperty("id") String id,
+            @JsonProperty("expect") S expect,
+            @JsonProperty("commands") List<String> commands,
+            @JsonProperty("fence") String fence) {}
+
+    Variables<S> buildVariables() {
         Plan plan = view.plan();
-        return fields(
-                "headline",
-                        name.apply(
-                                plan.isEmpty() ? "No changes" : plan.scenario().title()),
-                "count", PlanWords.steps(plan),
-                "contexts", PlanWords.CONTEXTS,
-                "hint", sentence.apply(PlanWords.MORE),
-                "progress", PlanWords.progress(plan.steps(), view),
-                "no_loss", PlanWords.noLoss(plan),
-                "losses", all(PlanWords.losses(plan), this::loss),
-                "warnings", all(plan.warnings(), sentence),
-                "steps", all(AlikeSteps.of(plan), this::steps),
-                "cluster", name.apply(plan.cluster()),
-                "version", plan.version().toString(),
-                "technique", PlanWords.technique(plan),
-                "reason", sentence.apply(plan.strategy().reason()));
+        return new Variables<>(
+                formatName.apply(plan.isEmpty() ? "No changes" : plan.scenario().title()),
+                PlanDescriptions.summarizeSteps(plan),
+                PlanDescriptions.CONTEXTS_NOTE,
+                formatSentence.apply(PlanDescriptions.OMITTED_COMMANDS_NOTE),
+                RunProgress.describe(plan.steps(), view),
+                PlanDescriptions.describeEmptyLossReport(plan),
+                LossRow.groupAll(plan).stream().map(this::buildLoss).toList(),
+                plan.warnings().stream().map(formatSentence).toList(),
+                StepGroup.groupAll(plan).stream().map(this::buildGroup).toList(),
+                formatName.apply(plan.cluster()),
+                plan.version().toString(),
+                PlanDescriptions.describeTechnique(plan),
+                formatSentence.apply(plan.strategy().reason()));
     }
 
-    private Map<String, @Nullable Object> loss(List<PlanWords.Loss> alike) {
-        PlanWords.Loss l = alike.get(0);
-        String why = l.why();
-        String others = PlanWords.others(alike);
-        if (basis == Basis.TOPOLOGY) {
-            why = l.bad() ? "How much data is at risk is known only after the loss." : "No data is at risk.";
-            others = alike.stream().skip(1).map(PlanWords.Loss::name).collect(Collectors.joining(", "));
+    private LossVariables<S> buildLoss(LossRow.SimilarRows rows) {
+        LossRow first = rows.first();
+        String explanation = first.explanation();
+        String otherNames = rows.joinOtherLabels();
+        if (source == Source.TOPOLOGY) {
+            explanation = first.losesData()
+                    ? "How much data is at risk is known only after the loss."
+                    : "No data is at risk.";
+            otherNames = rows.others().stream().map(LossRow::name).collect(Collectors.joining(", "));
         }
-        return fields(
-                "name", name.apply(l.name()),
-                "account", name.apply(l.account()),
-                "fate", l.fate(),
-                "bad", l.bad(),
-                "why", sentence.apply(why),
-                "others", alike.size() - 1,
-                "names", name.apply(others));
+        return new LossVariables<>(
+                formatName.apply(first.name()),
+                formatName.apply(first.account()),
+                first.outcome(),
+                first.losesData(),
+                formatSentence.apply(explanation),
+                rows.others().size(),
+                formatName.apply(otherNames));
     }
 
-    private Map<String, @Nullable Object> steps(AlikeSteps group) {
-        StepState state = PlanWords.state(group.steps(), view);
-        return fields(
-                "number", group.number(),
-                "numbers", group.numbers(),
-                "title", name.apply(group.title()),
-                "risk", JsonResult.word(group.risk()),
-                "danger", group.risk() == Risk.SAFE ? "" : PlanWords.risk(group.risk()),
-                "no_return", view.plan().turnsAt(group.steps().get(0)),
-                "state", PlanWords.progress(group.steps(), view),
-                "kind", state == null ? "none" : JsonResult.word(state).replace('_', '-'),
-                "open", state == StepState.RUNNING || state == StepState.STOPPED,
-                "first", all(group.first(), this::step),
-                "each", all(group.shown(), this::byHand),
-                "more", group.more());
+    private GroupVariables<S> buildGroup(StepGroup group) {
+        Risk risk = group.highestRisk();
+        String riskLabel = risk == Risk.SAFE ? "" : PlanDescriptions.describeRisk(risk);
+        StepState state = RunProgress.combinedState(group.steps(), view);
+        String stateClass = state == null ? "none" : JsonResult.word(state).replace('_', '-');
+        boolean isExpanded = state == StepState.RUNNING || state == StepState.STOPPED;
+        List<Step> stepsWithCommands = group.stepsWithCommands();
+        return new GroupVariables<>(
+                group.firstNumber(),
+                group.numberRange(),
+                formatName.apply(group.title()),
+                risk,
+                riskLabel,
+                view.plan().turnsAt(group.steps().get(0)),
+                RunProgress.describe(group.steps(), view),
+                stateClass,
+                isExpanded,
+                group.firstRound().stream().map(this::buildStep).toList(),
+                stepsWithCommands.stream().map(this::buildManualStep).toList(),
+                group.steps().size() - stepsWithCommands.size());
     }
 
-    private Map<String, @Nullable Object> step(Step step) {
-        return fields(
-                "within", PlanWords.duration(step.within()),
-                "reason", sentence.apply(step.reason()),
-                "before", conditions(step.before()),
-                "after", conditions(step.after()),
-                "undo", sentence.apply(step.undo() == null ? "cannot be undone" : step.undo()));
+    private StepVariables<S> buildStep(Step step) {
+        return new StepVariables<>(
+                PlanDescriptions.describeTimeout(step),
+                formatSentence.apply(step.reason()),
+                formatConditions(step.before()),
+                formatConditions(step.after()),
+                formatSentence.apply(PlanDescriptions.describeUndo(step)));
     }
 
-    /** Conditions on streams have sequences. */
-    private Object conditions(List<Condition> conditions) {
-        List<Condition> shown = conditions.stream()
-                .filter(condition -> basis == Basis.OBSERVATION || condition.stream() == null)
+    /** Omits the conditions on streams if their sequences are placeholders. */
+    private List<S> formatConditions(List<Condition> conditions) {
+        return conditions.stream()
+                .filter(condition -> source == Source.OBSERVATION || condition.stream() == null)
+                .map(Condition::sentence)
+                .map(formatSentence)
                 .toList();
-        return all(shown, condition -> sentence.apply(condition.sentence()));
     }
 
-    private Map<String, @Nullable Object> byHand(Step step) {
-        boolean expectsPlaceholder = basis == Basis.TOPOLOGY
+    private ManualStepVariables<S> buildManualStep(Step step) {
+        boolean mentionsPlaceholder = source == Source.TOPOLOGY
                 && step.action().stream() != null
                 && step.action().is(WAITS);
-        String expect = expectsPlaceholder
+        String expect = mentionsPlaceholder
                 ? "the replicas on reachable servers are current, and have every message that survived"
                 : step.byHand().expect();
         List<String> commands = step.byHand().commands();
-        return fields(
-                "id", Messages.shown(step.id().text()),
-                "expect", sentence.apply(expect),
-                "commands", all(commands, Messages::shown),
-                "fence", Markdown.fence(commands));
+        return new ManualStepVariables<>(
+                Messages.shown(step.id().text()),
+                formatSentence.apply(expect),
+                commands.stream().map(Messages::shown).toList(),
+                Markdown.fenceFor(commands));
     }
 }

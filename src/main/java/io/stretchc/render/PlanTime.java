@@ -2,68 +2,88 @@ package io.stretchc.render;
 
 import static io.stretchc.recovery.steps.Trait.AWAITS_LAPSE;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
-import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import java.util.ArrayList;
 
 /**
- * How long a plan takes, for the person who reads it and for the cluster. The seconds are those within which labs of three to nine
- * servers did a whole plan, on nats-server 2.9 to 2.15.
+ * Estimates how long a plan takes to read and to apply. The durations are upper bounds from labs of three to nine
+ * servers, on nats-server 2.9 to 2.15.
  */
 public final class PlanTime {
-    private static final int WORDS_A_MINUTE = 200;
-    private static final int SERVER = 20;
-    private static final int STREAM = 2;
+    private static final int WORDS_PER_MINUTE = 200;
+    private static final int SECONDS_PER_HOST_STEP = 20;
+    private static final int SECONDS_PER_STREAM_STEP = 2;
+    private static final int SECONDS_PER_OTHER_STEP = 1;
+    private static final int RESCUE_SECONDS = 300;
 
-    /** Many streams change at the same time. */
-    private static final int AT_ONCE = 20;
+    /** Stream steps run concurrently, so beyond this number only one in {@link #STREAM_STEP_CONCURRENCY} adds time. */
+    private static final int FULLY_COUNTED_STREAM_STEPS = 20;
 
-    private static final int RESCUE = 300;
-    private static final long MUCH = 100_000_000;
+    private static final int STREAM_STEP_CONCURRENCY = 10;
+
+    /** The amount of replicated data from which the estimate mentions it. */
+    private static final long NOTABLE_BYTES = 100_000_000;
 
     private PlanTime() {}
 
-    /** The minutes in which a person reads what a plan costs, its warnings, and what its steps are. */
+    /** Estimates the minutes needed to read the title, the loss report, the warnings and the titles of the steps. */
     public static int reading(Plan plan) {
-        var read = new ArrayList<String>(plan.warnings());
-        read.add(plan.scenario().title());
-        PlanWords.losses(plan)
-                .forEach(l -> read.add(l.get(0).name() + " " + l.get(0).why()));
-        AlikeSteps.of(plan).forEach(s -> read.add(s.title()));
-        return minutes(read.stream().mapToInt(t -> t.split(" ").length).sum() * 60.0 / WORDS_A_MINUTE);
+        var texts = new ArrayList<String>(plan.warnings());
+        texts.add(plan.scenario().title());
+        LossRow.groupAll(plan)
+                .forEach(rows ->
+                        texts.add(rows.first().name() + " " + rows.first().explanation()));
+        StepGroup.groupAll(plan).forEach(group -> texts.add(group.title()));
+        int words = texts.stream().mapToInt(text -> text.split(" ").length).sum();
+        return roundUpToMinutes(words * 60.0 / WORDS_PER_MINUTE);
     }
 
-    /** Both times as sentences. */
-    static String text(Plan plan) {
+    /** Describes the time to read the plan and the time to apply it. */
+    static String describe(Plan plan) {
+        var text = new StringBuilder("About " + reading(plan) + " min to read.");
+        text.append(" `apply` usually takes less than " + roundUpToMinutes(estimateApplySeconds(plan)) + " min");
+        long replicatedBytes = estimateReplicatedBytes(plan);
+        if (replicatedBytes >= NOTABLE_BYTES) {
+            text.append(", and the time to copy " + ByteSizes.format(replicatedBytes) + " of streams");
+        }
+        if (plan.steps().stream().anyMatch(step -> step.action().is(NEEDS_DRIVER))) {
+            text.append("; longer if a person starts and stops the servers");
+        }
+        return text.append('.').toString();
+    }
+
+    private static int estimateApplySeconds(Plan plan) {
         int seconds = 0;
-        int onStreams = 0;
-        long copied = 0;
-        int onHosts = 0;
+        int streamSteps = 0;
         for (Step step : plan.steps()) {
             Action action = step.action();
             if (action.is(NEEDS_DRIVER)) {
-                onHosts++;
-                seconds += SERVER;
+                seconds += SECONDS_PER_HOST_STEP;
             } else if (action.stream() != null) {
-                onStreams++;
-                seconds += onStreams <= AT_ONCE || onStreams % 10 == 0 ? STREAM : 0;
+                streamSteps++;
+                if (streamSteps <= FULLY_COUNTED_STREAM_STEPS || streamSteps % STREAM_STEP_CONCURRENCY == 0) {
+                    seconds += SECONDS_PER_STREAM_STEP;
+                }
             } else {
-                seconds += action.is(AWAITS_LAPSE) ? RESCUE : 1;
-            }
-            if (action.stream() != null && action.is(WAITS)) {
-                copied += ReplicationTimeout.estimateStreamSize(step.within());
+                seconds += action.is(AWAITS_LAPSE) ? RESCUE_SECONDS : SECONDS_PER_OTHER_STEP;
             }
         }
-        return "About " + reading(plan) + " min to read. `apply` usually takes less than " + minutes(seconds) + " min"
-                + (copied < MUCH ? "" : ", and the time to copy " + BackupView.size(copied) + " of streams")
-                + (onHosts == 0 ? "." : "; longer if a person starts and stops the servers.");
+        return seconds;
     }
 
-    private static int minutes(double seconds) {
+    private static long estimateReplicatedBytes(Plan plan) {
+        return plan.steps().stream()
+                .filter(step -> step.action() instanceof AwaitStream)
+                .mapToLong(step -> ReplicationTimeout.estimateStreamSize(step.within()))
+                .sum();
+    }
+
+    private static int roundUpToMinutes(double seconds) {
         return Math.max(1, (int) Math.ceil(seconds / 60));
     }
 }

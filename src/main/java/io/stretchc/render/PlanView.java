@@ -8,16 +8,16 @@ import io.stretchc.recovery.steps.StepId;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plan with what is needed to show it.
+ * A plan together with what its renderers need besides it.
  *
- * @param id the hash of its content, to which approvals are bound
- * @param file the name of its file
- * @param topology the topology that it was made from; null when it is not at hand
- * @param states the states of the steps in a run, by id; null when no run is to be shown. A step without a state is still to do
+ * @param id the hash of the plan's content, to which approvals are bound
+ * @param file the name of the plan file; empty if the plan was not saved
+ * @param topology the topology that the plan was made from, or null if it is not available
+ * @param states the state of each step in a run, or null to show the plan without a run. A step that is missing from
+ *     the map has not started
  */
 public record PlanView(
         Plan plan,
@@ -25,34 +25,35 @@ public record PlanView(
         String file,
         @Nullable ResolvedTopology topology,
         @Nullable SortedMap<StepId, StepState> states) {
-    /** The plan alone, without a run. */
+    /** Creates a view of the plan alone, without a topology or a run. */
     public PlanView(Plan plan, String id, String file) {
         this(plan, id, file, null, null);
     }
 
-    /** The plan with the progress of a run. */
-    public PlanView with(Map<StepId, StepState> run) {
-        return new PlanView(plan, id, file, topology, new TreeMap<>(run));
+    /** Returns a view that also shows the progress of a run. */
+    public PlanView with(Map<StepId, StepState> runStates) {
+        return new PlanView(plan, id, file, topology, new TreeMap<>(runStates));
     }
 
-    /** The plan with the topology that it was made from. */
+    /** Returns a view that also knows the topology, so that diagrams can place every server in its site. */
     public PlanView from(ResolvedTopology source) {
         return new PlanView(plan, id, file, source, states);
     }
 
-    /** The command that applies the plan, with the approvals that it needs. */
-    String command() {
-        String approval = plan.irreversible().isEmpty() ? "--yes" : "--approve " + Plan.shortId(id);
-        return "stretchc apply " + ShellWord.of(file) + " " + approval
-                + plan.attested().stream()
-                        .map(s -> " --attest-lost " + ShellWord.of(s.text()))
-                        .collect(Collectors.joining())
-                + (plan.attested().isEmpty() ? "" : " --reason \"...\"");
+    /** Returns the command that applies the plan, with the approvals that it needs. */
+    String applyCommand() {
+        var command = new StringBuilder("stretchc apply " + ShellWord.of(file));
+        command.append(plan.irreversible().isEmpty() ? " --yes" : " --approve " + Plan.shortId(id));
+        plan.attested().forEach(site -> command.append(" --attest-lost " + ShellWord.of(site.text())));
+        if (!plan.attested().isEmpty()) {
+            command.append(" --reason \"...\"");
+        }
+        return command.toString();
     }
 
-    /** The state of the step; empty when no run is shown. */
+    /** Returns the state of a step, or null if the view shows no run. */
     @Nullable
-    StepState state(StepId step) {
+    StepState stateOf(StepId step) {
         return states == null ? null : states.getOrDefault(step, StepState.TO_DO);
     }
 }

@@ -1,8 +1,6 @@
 package io.stretchc.render;
 
-import static io.stretchc.platform.json.JsonResult.all;
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Messages;
@@ -10,62 +8,109 @@ import io.stretchc.language.diag.Severity;
 import io.stretchc.language.diag.Span;
 import io.stretchc.platform.json.JsonResult;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/** Renders findings as SARIF 2.1.0, which code-scanning services accept. */
+/** Renders diagnostics as SARIF 2.1.0, which code-scanning services accept. The records follow its specification. */
 public final class SarifDiagnostics {
     private static final String SCHEMA =
             "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
 
     private SarifDiagnostics() {}
 
-    /** One log with one run. */
+    private record SarifLog(
+            @JsonProperty("$schema") String schema,
+            @JsonProperty("version") String version,
+            @JsonProperty("runs") List<Run> runs) {}
+
+    private record Run(
+            @JsonProperty("tool") Tool tool,
+            @JsonProperty("columnKind") String columnKind,
+            @JsonProperty("results") List<Result> results) {}
+
+    private record Tool(@JsonProperty("driver") ToolComponent driver) {}
+
+    private record ToolComponent(
+            @JsonProperty("name") String name,
+            @JsonProperty("rules") List<ReportingDescriptor> rules) {}
+
+    private record ReportingDescriptor(
+            @JsonProperty("id") String id,
+            @JsonProperty("shortDescription") Message shortDescription,
+            @JsonProperty("help") Message help,
+            @JsonProperty("defaultConfiguration") ReportingConfiguration defaultConfiguration) {}
+
+    private record ReportingConfiguration(
+            @JsonProperty("level") String level) {}
+
+    private record Result(
+            @JsonProperty("ruleId") String ruleId,
+            @JsonProperty("level") String level,
+            @JsonProperty("message") Message message,
+            @JsonProperty("locations") List<Location> locations,
+            @JsonProperty("relatedLocations") Optional<List<Location>> relatedLocations) {}
+
+    private record Message(@JsonProperty("text") String text) {}
+
+    private record Location(
+            @JsonProperty("physicalLocation") PhysicalLocation physicalLocation,
+            @JsonProperty("message") Optional<Message> message) {}
+
+    private record PhysicalLocation(
+            @JsonProperty("artifactLocation") ArtifactLocation artifactLocation,
+            @JsonProperty("region") Region region) {}
+
+    private record ArtifactLocation(@JsonProperty("uri") String uri) {}
+
+    private record Region(
+            @JsonProperty("startLine") int startLine,
+            @JsonProperty("startColumn") int startColumn,
+            @JsonProperty("endLine") int endLine,
+            @JsonProperty("endColumn") int endColumn) {}
+
+    /** Renders a log with one run, whose rules are all codes that stretchc has. */
     public static String render(DiagnosticView view) {
-        List<?> rules = all(List.of(Code.values()), SarifDiagnostics::rule);
-        var run = fields(
-                "tool", fields("driver", fields("name", "stretchc", "rules", rules)),
-                "columnKind", "unicodeCodePoints",
-                "results", all(view.diagnostics(), SarifDiagnostics::result));
-        return JsonResult.lines(fields("$schema", SCHEMA, "version", "2.1.0", "runs", List.of(run)));
+        List<ReportingDescriptor> rules =
+                Stream.of(Code.values()).map(SarifDiagnostics::toRule).toList();
+        List<Result> results =
+                view.diagnostics().stream().map(SarifDiagnostics::toResult).toList();
+        var run = new Run(new Tool(new ToolComponent("stretchc", rules)), "unicodeCodePoints", results);
+        return JsonResult.lines(new SarifLog(SCHEMA, "2.1.0", List.of(run)));
     }
 
-    private static Map<String, @Nullable Object> rule(Code code) {
-        return fields(
-                "id", code.name(),
-                "shortDescription", fields("text", code.title()),
-                "help", fields("text", "stretchc explain " + code),
-                "defaultConfiguration", fields("level", level(code.severity())));
+    private static ReportingDescriptor toRule(Code code) {
+        return new ReportingDescriptor(
+                code.name(),
+                new Message(code.title()),
+                new Message("stretchc explain " + code),
+                new ReportingConfiguration(toLevel(code.severity())));
     }
 
-    private static Map<String, @Nullable Object> result(Diagnostic d) {
-        List<?> related =
-                all(d.related(), r -> location(r.file(), r.span(), fields("message", fields("text", r.message()))));
-        return fields(
-                "ruleId", d.code().name(),
-                "level", level(d.severity()),
-                "message", fields("text", d.message() + " Fix: " + d.fix()),
-                "locations", List.of(location(d.file(), d.span(), fields())),
-                "relatedLocations", Optional.of(related).filter(r -> !r.isEmpty()));
+    private static Result toResult(Diagnostic diagnostic) {
+        var location = new Location(toPhysicalLocation(diagnostic.file(), diagnostic.span()), Optional.empty());
+        List<Location> related = diagnostic.related().stream()
+                .map(r -> new Location(toPhysicalLocation(r.file(), r.span()), Optional.of(new Message(r.message()))))
+                .toList();
+        return new Result(
+                diagnostic.code().name(),
+                toLevel(diagnostic.severity()),
+                new Message(diagnostic.message() + " Fix: " + diagnostic.fix()),
+                List.of(location),
+                related.isEmpty() ? Optional.empty() : Optional.of(related));
     }
 
-    private static Map<String, @Nullable Object> location(String file, Span span, Map<String, ?> more) {
-        var region = fields(
-                "startLine", span.line(),
-                "startColumn", span.column(),
-                "endLine", span.endLine(),
-                "endColumn", span.endColumn());
-        return fields(
-                "physicalLocation", fields("artifactLocation", fields("uri", uri(file)), "region", region), "", more);
+    private static PhysicalLocation toPhysicalLocation(String file, Span span) {
+        return new PhysicalLocation(
+                new ArtifactLocation(toUri(file)),
+                new Region(span.line(), span.column(), span.endLine(), span.endColumn()));
     }
 
-    private static String uri(String file) {
-        String uri = Messages.percent(file.replace('\\', '/'), "/._-~");
-        return file.startsWith("/") ? "file://" + uri : uri;
+    private static String toUri(String file) {
+        String path = Messages.percent(file.replace('\\', '/'), "/._-~");
+        return file.startsWith("/") ? "file://" + path : path;
     }
 
-    private static String level(Severity severity) {
+    private static String toLevel(Severity severity) {
         return severity == Severity.HINT ? "note" : severity.toString();
     }
 }

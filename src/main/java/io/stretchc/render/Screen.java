@@ -2,149 +2,188 @@ package io.stretchc.render;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a text is shown on.
+ * The output device, and how text is wrapped for it.
  *
- * @param columns width of the terminal; 0 for a file or a pipe, where sentences have lines of 90 characters, and messages
- *     and tables take the width that they need
+ * @param columns the width of the terminal, or 0 for a file or a pipe. There, paragraphs are wrapped at 90 characters,
+ *     and messages and tables are as wide as they need to be
+ * @param colour whether ANSI colours may be used
  */
 public record Screen(int columns, boolean colour) {
-    public static final Screen FILE = new Screen(0, false);
+    public static final Screen FILE = new Screen(0, /* colour= */ false);
 
-    private static final int SENTENCE = 90;
+    private static final int FILE_PARAGRAPH_WIDTH = 90;
 
-    private static final int FULL = 60;
-    private static final String ITEM = "  - ";
+    /** A line of a page that is longer than this was wrapped by its author, so its paragraph may continue. */
+    private static final int LONGEST_UNWRAPPED_LINE = 60;
+
+    private static final String BULLET = "  - ";
+    private static final String BULLET_INDENT = "    ";
+    private static final char ESCAPE = '\u001b';
+    private static final Pattern HEADING_OR_EXAMPLE = Pattern.compile("(#| {4}).*");
+    private static final Pattern BLANK_OR_NEW_BLOCK = Pattern.compile("|[ #-].*");
+
+    /** The colours of highlighted words. */
+    enum Colour {
+        RED(31),
+        GREEN(32),
+        YELLOW(33),
+        CYAN(36);
+
+        private final int ansiCode;
+
+        Colour(int ansiCode) {
+            this.ansiCode = ansiCode;
+        }
+    }
 
     /**
-     * A sentence as lines, broken between words.
+     * Wraps a paragraph between words.
      *
-     * @param first what the first line begins with
-     * @param rest what the others begin with
+     * @param firstPrefix the start of the first line
+     * @param otherPrefix the start of the other lines
      */
-    public String paragraph(String first, String rest, String text) {
-        return broken(first, rest, text, columns == 0 ? SENTENCE : columns);
+    public String paragraph(String firstPrefix, String otherPrefix, String text) {
+        return wrap(firstPrefix, otherPrefix, text, isTerminal() ? columns : FILE_PARAGRAPH_WIDTH);
     }
 
-    /** Lines for a person; what does not fit stands below, indented. In a file each line stays whole, for searches. */
+    /** Wraps each line that is wider than the terminal, with a hanging indent. Lines in a file stay intact for grep. */
     public String lines(String text) {
-        return columns == 0
-                ? text
-                : text.lines().map(this::line).collect(Collectors.joining("\n")) + (text.endsWith("\n") ? "\n" : "");
-    }
-
-    /** A page that was written in lines of 90 characters: its sentences get the lines of the screen, and examples stay. */
-    public String page(String text) {
-        if (columns == 0) {
+        if (!isTerminal()) {
             return text;
         }
-        var paragraphs = new ArrayList<String>();
-        int written = 0;
-        for (String line : text.lines().toList()) {
-            int last = paragraphs.size() - 1;
-            if (written > FULL && goesOn(paragraphs.get(last), line)) {
-                paragraphs.set(last, paragraphs.get(last) + " " + line.strip());
-            } else {
-                paragraphs.add(line);
-            }
-            written = line.length();
+        String wrapped = text.lines().map(this::wrapLine).collect(Collectors.joining("\n"));
+        return text.endsWith("\n") ? wrapped + "\n" : wrapped;
+    }
+
+    /** Reflows the paragraphs and bullets of a page that was written for 90 columns. Indented examples stay as they are. */
+    public String page(String text) {
+        if (!isTerminal()) {
+            return text;
         }
-        return paragraphs.stream()
-                .map(p -> p.startsWith(ITEM)
-                        ? broken(ITEM, "    ", p.substring(ITEM.length()), columns)
-                        : p.startsWith(" ") ? p + "\n" : broken("", "", p, columns))
-                .collect(Collectors.joining());
+        var blocks = new ArrayList<String>();
+        int previousLength = 0;
+        for (String line : text.lines().toList()) {
+            int last = blocks.size() - 1;
+            if (previousLength > LONGEST_UNWRAPPED_LINE && continuesBlock(blocks.get(last), line)) {
+                blocks.set(last, blocks.get(last) + " " + line.strip());
+            } else {
+                blocks.add(line);
+            }
+            previousLength = line.length();
+        }
+        return blocks.stream().map(this::wrapBlock).collect(Collectors.joining());
     }
 
-    /** Returns whether a line belongs to the paragraph or the item before it. */
-    private static boolean goesOn(String paragraph, String line) {
-        String indent = paragraph.startsWith(ITEM) ? "    " : "";
-        return !paragraph.matches("(#| {4}).*")
-                && line.startsWith(indent)
-                && !line.substring(indent.length()).matches("|[ #-].*");
-    }
-
-    private String line(String line) {
-        String text = line.strip();
-        String indent = " ".repeat(line.indexOf(text));
-        return broken(indent, indent + "  ", text, columns).stripTrailing()
-                + line.substring(indent.length() + text.length());
-    }
-
-    /** A table without lines. */
+    /** Creates an empty table that fits this screen. */
     public Columns table() {
         return new Columns(this);
     }
 
-    /**
-     * The word in bold, in a colour if the screen has any.
-     *
-     * @param colour its number for a terminal
-     */
-    String painted(int colour, String word) {
-        return this.colour ? "\u001b[1;" + colour + "m" + word + "\u001b[0m" : word;
+    boolean isTerminal() {
+        return columns != 0;
     }
 
-    private String broken(String first, String rest, String text, int width) {
-        var all = new StringBuilder();
-        String begin = first;
-        for (String line : folded(text, width - length(first), width - rest.length())) {
-            all.append((begin + line).stripTrailing()).append('\n');
-            begin = rest;
-        }
-        return all.toString();
+    /** Returns the word in bold and in the colour, or unchanged if the screen has no colours. */
+    String highlight(Colour wordColour, String word) {
+        return colour ? ESCAPE + "[1;" + wordColour.ansiCode + "m" + word + ESCAPE + "[0m" : word;
     }
 
-    /** The lines of a text: the first may have another length than the others. */
-    List<String> folded(String text, int first, int others) {
+    /** Splits a text between words. A word that is wider than a line gets a line of its own. */
+    List<String> splitIntoLines(String text, int firstWidth, int otherWidth) {
         var lines = new ArrayList<String>();
         var line = new StringBuilder();
-        int end;
-        for (int from = 0; from <= text.length(); from = end + 1) {
-            end = end(text, from);
-            int room = lines.isEmpty() ? first : others;
-            if (!line.isEmpty() && length(line) + 1 + length(text.substring(from, end)) > room) {
+        int start = 0;
+        while (start <= text.length()) {
+            int end = findWordEnd(text, start);
+            String word = text.substring(start, end);
+            int width = lines.isEmpty() ? firstWidth : otherWidth;
+            if (!line.isEmpty() && visibleLength(line) + 1 + visibleLength(word) > width) {
                 lines.add(line.toString());
                 line.setLength(0);
             }
-            line.append(line.isEmpty() ? "" : " ").append(text, from, end);
+            line.append(line.isEmpty() ? "" : " ").append(word);
+            start = end + 1;
         }
         lines.add(line.toString());
         return lines;
     }
 
-    /** The number of characters that are seen: colours are not. */
-    static int length(CharSequence text) {
+    /** Returns the number of code points, not counting ANSI colour sequences. */
+    static int visibleLength(CharSequence text) {
         int length = 0;
-        boolean colour = false;
+        boolean inColourSequence = false;
         for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            colour |= c == '\u001b';
-            length += colour || Character.isLowSurrogate(c) ? 0 : 1;
-            colour &= c != 'm';
+            char character = text.charAt(i);
+            if (character == ESCAPE) {
+                inColourSequence = true;
+            } else if (inColourSequence) {
+                inColourSequence = character != 'm';
+            } else if (!Character.isLowSurrogate(character)) {
+                length++;
+            }
         }
         return length;
     }
 
+    private static boolean continuesBlock(String block, String line) {
+        String indent = block.startsWith(BULLET) ? BULLET_INDENT : "";
+        return !HEADING_OR_EXAMPLE.matcher(block).matches()
+                && line.startsWith(indent)
+                && !BLANK_OR_NEW_BLOCK.matcher(line.substring(indent.length())).matches();
+    }
+
+    private String wrapBlock(String block) {
+        if (block.startsWith(BULLET)) {
+            return wrap(BULLET, BULLET_INDENT, block.substring(BULLET.length()), columns);
+        }
+        boolean isExample = block.startsWith(" ");
+        return isExample ? block + "\n" : wrap("", "", block, columns);
+    }
+
+    /** Keeps trailing spaces, because a prompt ends with one. */
+    private String wrapLine(String line) {
+        String text = line.strip();
+        String indent = " ".repeat(line.indexOf(text));
+        String trailingSpaces = line.substring(indent.length() + text.length());
+        return wrap(indent, indent + "  ", text, columns).stripTrailing() + trailingSpaces;
+    }
+
+    private String wrap(String firstPrefix, String otherPrefix, String text, int width) {
+        var wrapped = new StringBuilder();
+        String prefix = firstPrefix;
+        for (String line : splitIntoLines(text, width - visibleLength(firstPrefix), width - otherPrefix.length())) {
+            wrapped.append((prefix + line).stripTrailing()).append('\n');
+            prefix = otherPrefix;
+        }
+        return wrapped.toString();
+    }
+
     /**
-     * The end of a word. On a terminal a command is one word, so that it can be copied: in backticks, or at the end of a line.
+     * Returns the index after the word that begins at {@code start}. On a terminal, a command counts as one word so that it
+     * can be copied: either in backticks, or as the rest of the line.
      */
-    private int end(String text, int from) {
-        if (columns == 0) {
-            int space = text.indexOf(' ', from);
+    private int findWordEnd(String text, int start) {
+        if (!isTerminal()) {
+            int space = text.indexOf(' ', start);
             return space < 0 ? text.length() : space;
         }
-        if (text.startsWith("$ ", from)
-                || (text.startsWith("stretchc ", from) && (from == 0 || text.startsWith(": ", from - 2)))) {
+        if (isCommandAt(text, start)) {
             return text.length();
         }
-        int at = from;
-        while (at < text.length() && text.charAt(at) != ' ') {
-            int closing = text.charAt(at) == '`' ? text.indexOf('`', at + 1) : -1;
-            at = Math.max(at, closing) + 1;
+        int end = start;
+        while (end < text.length() && text.charAt(end) != ' ') {
+            int closingBacktick = text.charAt(end) == '`' ? text.indexOf('`', end + 1) : -1;
+            end = Math.max(end, closingBacktick) + 1;
         }
-        return at;
+        return end;
+    }
+
+    private static boolean isCommandAt(String text, int start) {
+        boolean isAtStartOrAfterColon = start == 0 || text.startsWith(": ", start - 2);
+        return text.startsWith("$ ", start) || (isAtStartOrAfterColon && text.startsWith("stretchc ", start));
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.render;
 
-import static io.stretchc.render.ShellText.message;
-import static io.stretchc.render.ShellText.name;
+import static io.stretchc.render.ShellText.quoteMessage;
+import static io.stretchc.render.ShellText.quoteName;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.Action;
@@ -41,7 +41,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The lines of a shell runbook that perform the action of a step. {@link ShellPlan} checks its conditions. */
+/**
+ * Returns the lines of a shell runbook that perform the action of a step. {@link ShellPlan} adds the checks of its
+ * conditions, so an action that only waits has no lines. The shell functions are defined in {@code plan.sh}.
+ */
 record ShellActions(Step step) implements Action.Visitor<List<String>> {
     @Override
     public List<String> takeCensus(TakeCensus action) {
@@ -55,14 +58,14 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> copyStores(CopyStores action) {
-        return List.of(ask(step.byHand().expect() + ": " + Listing.all(action.copies())
+        return List.of(askOperator(step.byHand().expect() + ": " + Listing.all(action.copies())
                 + ". Follow symbolic links (`cp -aL`), and check that no copy is empty."));
     }
 
     @Override
     public List<String> startServer(StartServer action) {
         String store = action.blank() ? ". The store must be empty or missing: rename an old one first." : "";
-        return List.of(ask(step.byHand().expect() + store));
+        return List.of(askOperator(step.byHand().expect() + store));
     }
 
     @Override
@@ -109,15 +112,15 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     public List<String> rescueQuorum(RescueQuorum action) {
         return List.of(
                 "! ours | grep -v '\"quorum_needed\":' | grep -q '\"meta_cluster\":' || fail "
-                        + message("this nats CLI is too old to show a lowered quorum"),
-                repeat("rescued " + step.command(NatsCommand.RESCUE)));
+                        + quoteMessage("this nats CLI is too old to show a lowered quorum"),
+                retryUntilSuccess("rescued " + step.command(NatsCommand.RESCUE)));
     }
 
     @Override
     public List<String> removePeer(RemovePeer action) {
         ServerName server = action.server();
-        return List.of(repeat(
-                "gone " + name(server.text()) + " " + unlessReachable(server) + step.command(NatsCommand.REMOVE)));
+        return List.of(retryUntilSuccess("gone " + quoteName(server.text()) + " " + unreachabilityGuard(server)
+                + step.command(NatsCommand.REMOVE)));
     }
 
     @Override
@@ -132,12 +135,12 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> moveStream(MoveStream action) {
-        return keepingMetadata(action.stream());
+        return editKeepingMetadata(action.stream());
     }
 
     @Override
     public List<String> scaleStream(ScaleStream action) {
-        return keepingMetadata(action.stream());
+        return editKeepingMetadata(action.stream());
     }
 
     @Override
@@ -149,8 +152,8 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     public List<String> editStream(EditStream action) {
         var lines = new ArrayList<String>();
         action.precondition()
-                .ifPresent(oldValues -> lines.add("confirm " + message(oldValues) + " "
-                        + message("`nats stream info` shows them. A value that is already the new one is fine.")));
+                .ifPresent(oldValues -> lines.add("confirm " + quoteMessage(oldValues) + " "
+                        + quoteMessage("`nats stream info` shows them. A value that is already the new one is fine.")));
         lines.addAll(commandsOrOperator());
         return lines;
     }
@@ -162,16 +165,17 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> recreateStream(RecreateStream action) {
-        return List.of(delete(), ask(step.byHand().expect() + ": " + String.join(", ", action.tags())));
+        return List.of(deleteStream(), askOperator(step.byHand().expect() + ": " + String.join(", ", action.tags())));
     }
 
     @Override
     public List<String> restoreStream(RestoreStream action) {
         return List.of(
-                delete(),
+                deleteStream(),
                 "(cd \"$BACKUPS\" && " + step.command(NatsCommand.RESTORE) + ")",
-                ask("The nats CLI restores only the consumers in the archive. Create any other durable consumer that "
-                        + action.backup().path() + "/stretchc.json lists, if there is such a file."));
+                askOperator(
+                        "The nats CLI restores only the consumers in the archive. Create any other durable consumer that "
+                                + action.backup().path() + "/stretchc.json lists, if there is such a file."));
     }
 
     @Override
@@ -182,9 +186,10 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     @Override
     public List<String> removeStreamPeer(RemoveStreamPeer action) {
         ServerName member = action.server() == null ? new ServerName(action.peer()) : action.server();
-        String removed = "off " + name(member.text()) + " " + step.command(NatsCommand.INFO);
+        String removed = "off " + quoteName(member.text()) + " " + step.command(NatsCommand.INFO);
         return List.of(
-                removed + " || " + repeat(unlessReachable(member) + step.command(NatsCommand.REMOVE)), repeat(removed));
+                removed + " || " + retryUntilSuccess(unreachabilityGuard(member) + step.command(NatsCommand.REMOVE)),
+                retryUntilSuccess(removed));
     }
 
     @Override
@@ -195,24 +200,28 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     @Override
     public List<String> verifyCluster(VerifyCluster action) {
         var lines = new ArrayList<>(step.byHand().commands());
-        lines.add("confirm " + message(step.byHand().expect()) + " " + message("`stretchc verify` checks more."));
+        lines.add("confirm " + quoteMessage(step.byHand().expect()) + " "
+                + quoteMessage("`stretchc verify` checks more."));
         return lines;
     }
 
-    /** Repeats each command until it succeeds; the operator does a step that has no command. */
+    /** Repeats each command until it succeeds, or asks the operator to perform a step that has no command. */
     private List<String> commandsOrOperator() {
         List<String> commands = step.byHand().commands();
         if (commands.isEmpty()) {
-            return List.of(ask(step.byHand().expect()));
+            return List.of(askOperator(step.byHand().expect()));
         }
         return commands.stream()
                 .map(command -> command.startsWith("nats request ") ? "accepted " + command : command)
-                .map(this::repeat)
+                .map(this::retryUntilSuccess)
                 .toList();
     }
 
-    /** Guards an edit that records the former placement with {@code --metadata}, which replaces all keys of the stream. */
-    private List<String> keepingMetadata(StreamId stream) {
+    /**
+     * Guards an edit that records the former placement with {@code --metadata}, because that option replaces all
+     * metadata keys of the stream.
+     */
+    private List<String> editKeepingMetadata(StreamId stream) {
         String command = step.command(NatsCommand.EDIT);
         List<String> words = ShellWord.words(command).orElse(List.of());
         Optional<String> context =
@@ -220,7 +229,8 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
         if (context.isEmpty() || words.stream().noneMatch(word -> word.startsWith("--metadata="))) {
             return commandsOrOperator();
         }
-        return List.of(repeat("keeping_metadata " + ShellWord.line(context.get(), stream.name()) + " " + command));
+        return List.of(
+                retryUntilSuccess("keeping_metadata " + ShellWord.line(context.get(), stream.name()) + " " + command));
     }
 
     /** Before 2.11 a step-down cannot name the next leader, so it is repeated until the result of the step holds. */
@@ -228,22 +238,25 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
         return List.of("step_down " + step.command(NatsCommand.STEP_DOWN));
     }
 
-    /** A prefix for a removal that is repeated: a server that must be unreachable is checked before each attempt. */
-    private String unlessReachable(ServerName server) {
+    /**
+     * Returns a prefix that checks before each attempt of a removal that the server is still unreachable, if the step
+     * requires that.
+     */
+    private String unreachabilityGuard(ServerName server) {
         boolean mustBeUnreachable =
                 step.before().stream().anyMatch(c -> c.silent().contains(server));
-        return mustBeUnreachable ? "quietly " + name(server.text()) + " " : "";
+        return mustBeUnreachable ? "quietly " + quoteName(server.text()) + " " : "";
     }
 
-    private String delete() {
+    private String deleteStream() {
         return step.command(NatsCommand.DELETE) + " || : # no response when no replica is left";
     }
 
-    private String repeat(String command) {
-        return ShellText.await(step, step.action().title(), command);
+    private String retryUntilSuccess(String command) {
+        return ShellText.retryLine(step, step.action().title(), command);
     }
 
-    private static String ask(String task) {
-        return "person " + message(task);
+    private static String askOperator(String task) {
+        return "person " + quoteMessage(task);
     }
 }

@@ -3,11 +3,12 @@ package io.stretchc.render;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a shell runbook establishes a condition. The factories allow no condition to go unchecked.
+ * How a shell runbook checks a condition: by a test, by asking the operator, or both. No factory leaves a condition
+ * unchecked.
  *
- * @param test shell text that succeeds if the condition holds; null if only the operator can tell
+ * @param test shell code that succeeds if the condition holds; null if only the operator can tell
  * @param hint how the operator checks what the test does not cover; null if the test covers everything
- * @param waiver shell text that succeeds if there is nothing left for the operator to check
+ * @param waiver shell code that succeeds if there is nothing left for the operator to check
  */
 record ShellCheck(
         @Nullable String test,

@@ -3,8 +3,8 @@ package io.stretchc.render;
 import static io.stretchc.render.ShellCheck.automatic;
 import static io.stretchc.render.ShellCheck.manual;
 import static io.stretchc.render.ShellCheck.partial;
-import static io.stretchc.render.ShellText.name;
-import static io.stretchc.render.ShellText.names;
+import static io.stretchc.render.ShellText.quoteName;
+import static io.stretchc.render.ShellText.quoteNames;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.Condition;
@@ -18,43 +18,43 @@ import java.util.stream.Collectors;
 record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellCheck> {
     @Override
     public ShellCheck silent(ServerCondition.Silent condition) {
-        return automatic("silent " + names(condition.servers()));
+        return automatic("silent " + quoteNames(condition.servers()));
     }
 
     @Override
     public ShellCheck running(ServerCondition.Running condition) {
-        return automatic("running " + names(condition.servers()));
+        return automatic("running " + quoteNames(condition.servers()));
     }
 
     @Override
     public ShellCheck answering(ServerCondition.Answering condition) {
-        return automatic("answering " + names(condition.servers()));
+        return automatic("answering " + quoteNames(condition.servers()));
     }
 
     @Override
     public ShellCheck restarted(ServerCondition.Restarted condition) {
-        return automatic("restarted " + name(condition.server().text()) + " " + name(condition.run()));
+        return automatic("restarted " + quoteName(condition.server().text()) + " " + quoteName(condition.run()));
     }
 
     @Override
     public ShellCheck reconfigured(ServerCondition.Reconfigured condition) {
-        return manual("See `config_load_time` in " + system("server request variables", condition.server()));
+        return manual("See `config_load_time` in " + serverRequestHint("server request variables", condition.server()));
     }
 
     @Override
     public ShellCheck runsRelease(ServerCondition.RunsRelease condition) {
-        return automatic("runs_version " + name(condition.server().text()) + " "
-                + name(condition.version().toString()));
+        return automatic("runs_version " + quoteName(condition.server().text()) + " "
+                + quoteName(condition.version().toString()));
     }
 
     @Override
     public ShellCheck serverTagged(ServerCondition.ServerTagged condition) {
-        return manual("See the tags in " + system("server request variables", condition.server()));
+        return manual("See the tags in " + serverRequestHint("server request variables", condition.server()));
     }
 
     @Override
     public ShellCheck switchedOff(ServerCondition.SwitchedOff condition) {
-        return automatic("switched_off " + name(condition.server().text()));
+        return automatic("switched_off " + quoteName(condition.server().text()));
     }
 
     @Override
@@ -79,12 +79,12 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
 
     @Override
     public ShellCheck metaMember(MetaCondition.MetaMember condition) {
-        return automatic("member " + name(condition.server().text()));
+        return automatic("member " + quoteName(condition.server().text()));
     }
 
     @Override
     public ShellCheck metaCurrent(MetaCondition.MetaCurrent condition) {
-        return automatic("joined " + names(condition.servers()));
+        return automatic("joined " + quoteNames(condition.servers()));
     }
 
     @Override
@@ -94,12 +94,12 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
 
     @Override
     public ShellCheck notMetaMember(MetaCondition.NotMetaMember condition) {
-        return automatic("without " + name(condition.server().text()));
+        return automatic("without " + quoteName(condition.server().text()));
     }
 
     @Override
     public ShellCheck notMetaPeer(MetaCondition.NotMetaPeer condition) {
-        return automatic("without_peer " + name(condition.peer()));
+        return automatic("without_peer " + quoteName(condition.peer()));
     }
 
     @Override
@@ -109,7 +109,7 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
 
     @Override
     public ShellCheck metaLeaderAmong(MetaCondition.MetaLeaderAmong condition) {
-        return automatic("among " + names(condition.servers()));
+        return automatic("among " + quoteNames(condition.servers()));
     }
 
     @Override
@@ -121,59 +121,60 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
 
     @Override
     public ShellCheck copyHeld(StreamCondition.CopyHeld condition) {
-        return automatic("held_by " + name(condition.server().text()) + " " + condition.lastSequence() + " "
-                + stream(condition));
+        return automatic("held_by " + quoteName(condition.server().text()) + " " + condition.lastSequence() + " "
+                + accountAndStream(condition));
     }
 
     @Override
     public ShellCheck nothingHeld(StreamCondition.NothingHeld condition) {
-        return automatic("never_written " + stream(condition));
+        return automatic("never_written " + accountAndStream(condition));
     }
 
     @Override
     public ShellCheck streamTagged(StreamCondition.StreamTagged condition) {
-        String tags = condition.tags().stream().map(ShellText::json).collect(Collectors.joining(","));
-        return automatic("placed " + ShellWord.of(tags) + " " + stream(condition));
+        String tags = condition.tags().stream().map(ShellText::toServerJson).collect(Collectors.joining(","));
+        return automatic("placed " + ShellWord.of(tags) + " " + accountAndStream(condition));
     }
 
     @Override
     public ShellCheck streamScaled(StreamCondition.StreamScaled condition) {
-        return automatic("scaled " + condition.replicas() + " " + stream(condition));
+        return automatic("scaled " + condition.replicas() + " " + accountAndStream(condition));
     }
 
     @Override
     public ShellCheck streamWhole(StreamCondition.StreamWhole condition) {
         return partial(
-                "whole " + condition.replicas() + " " + condition.lastSequence() + " " + info(condition),
+                "whole " + condition.replicas() + " " + condition.lastSequence() + " " + streamInfoCommand(condition),
                 "The stream is checked; for its consumers, see " + consumerReport(condition) + ".",
-                "no_consumers " + info(condition));
+                "no_consumers " + streamInfoCommand(condition));
     }
 
     @Override
     public ShellCheck streamCurrent(StreamCondition.StreamCurrent condition) {
-        return automatic("most " + condition.members() + " " + condition.lastSequence() + " " + info(condition));
+        return automatic(
+                "most " + condition.members() + " " + condition.lastSequence() + " " + streamInfoCommand(condition));
     }
 
     @Override
     public ShellCheck streamOff(StreamCondition.StreamOff condition) {
         return automatic(condition.servers().stream()
-                .map(server -> "off " + name(server.text()) + " " + info(condition))
+                .map(server -> "off " + quoteName(server.text()) + " " + streamInfoCommand(condition))
                 .collect(Collectors.joining(" && ")));
     }
 
     @Override
     public ShellCheck streamLed(StreamCondition.StreamLed condition) {
         return automatic(condition.servers().stream()
-                .map(server -> "led_by " + name(server.text()) + " " + info(condition))
+                .map(server -> "led_by " + quoteName(server.text()) + " " + streamInfoCommand(condition))
                 .collect(Collectors.joining(" || ", "{ ", "; }")));
     }
 
     @Override
     public ShellCheck streamOffPeer(StreamCondition.StreamOffPeer condition) {
-        return manual("See `" + info(condition) + "` and " + consumerReport(condition) + ".");
+        return manual("See `" + streamInfoCommand(condition) + "` and " + consumerReport(condition) + ".");
     }
 
-    private String system(String subcommand, ServerName server) {
+    private String serverRequestHint(String subcommand, ServerName server) {
         return "`nats " + subcommand + " " + ShellWord.of("--name=" + server.text()) + " " + contexts.system() + "`.";
     }
 
@@ -182,15 +183,15 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     private String consumerReport(StreamCondition condition) {
-        return "`" + contexts.command("consumer report", condition.stream()) + "`";
+        return "`" + contexts.streamCommand("consumer report", condition.stream()) + "`";
     }
 
-    private String info(StreamCondition condition) {
-        return contexts.command("stream info", condition.stream());
+    private String streamInfoCommand(StreamCondition condition) {
+        return contexts.streamCommand("stream info", condition.stream());
     }
 
-    private static String stream(StreamCondition condition) {
+    private static String accountAndStream(StreamCondition condition) {
         return ShellWord.of(condition.stream().account()) + " "
-                + name(condition.stream().name());
+                + quoteName(condition.stream().name());
     }
 }

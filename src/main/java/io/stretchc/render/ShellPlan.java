@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
 import static io.stretchc.recovery.steps.Trait.WAITS;
-import static io.stretchc.render.ShellText.message;
+import static io.stretchc.render.ShellText.quoteMessage;
 
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.template.PackagedText;
@@ -32,27 +32,27 @@ public final class ShellPlan {
         this.checks = new ShellChecks(contexts);
     }
 
-    /** The plan as a script. */
+    /** Renders the script. It calls the shell functions of {@code plan.sh}, which it includes. */
     public static String render(PlanView view) {
-        return view.plan().steps().isEmpty() ? "#!/bin/sh\n" : new ShellPlan(view.plan()).script(view.id());
+        return view.plan().steps().isEmpty() ? "#!/bin/sh\n" : new ShellPlan(view.plan()).renderScript(view.id());
     }
 
-    private String script(String id) {
+    private String renderScript(String id) {
         var text = new StringBuilder("#!/bin/sh\n");
         text.append("# " + Messages.shown(plan.scenario().title()) + "\n# plan " + Messages.shown(id) + "\n");
         plan.warnings().forEach(warning -> text.append("# ! " + Messages.shown(warning) + "\n"));
         text.append("SYSTEM=" + contexts.system() + "\n");
-        text.append("CLUSTER=" + ShellText.name(plan.cluster()) + "\n");
+        text.append("CLUSTER=" + ShellText.quoteName(plan.cluster()) + "\n");
         text.append("[ -n \"${PROGRESS:-}\" ] || PROGRESS=" + ShellWord.of(progressFile(id)) + "\n");
         text.append(PackagedText.of("render/plan.sh"));
         if (plan.steps().stream().anyMatch(step -> step.action().backup() != null)) {
             text.append(": \"${BACKUPS:?put BACKUPS=DIRECTORY, the directory of the backups, before the command}\"\n");
         }
         for (Step step : plan.steps()) {
-            String stepId = message(step.id().text());
+            String stepId = quoteMessage(step.id().text());
             text.append("\n# " + Messages.shown(step.id().text()) + ": " + Messages.shown(step.reason()) + "\n");
-            text.append("if begin " + stepId + " " + message(step.action().title()) + "; then\n");
-            body(step).forEach(line -> text.append("  " + line + "\n"));
+            text.append("if begin " + stepId + " " + quoteMessage(step.action().title()) + "; then\n");
+            renderStep(step).forEach(line -> text.append("  " + line + "\n"));
             text.append("  finish " + stepId + "\nfi\n");
         }
         return text.append("\nrm -f -- \"$PROGRESS\"\nsay 'Done.'\n").toString();
@@ -62,27 +62,30 @@ public final class ShellPlan {
         return "runbook-" + (id.isEmpty() ? "plan" : Plan.shortId(id)) + ".progress";
     }
 
-    private List<String> body(Step step) {
-        var action = new ArrayList<String>();
-        step.before().forEach(condition -> action.addAll(precondition(step, condition)));
-        action.addAll(step.action().accept(new ShellActions(step)));
+    private List<String> renderStep(Step step) {
+        var actionLines = new ArrayList<String>();
+        step.before().forEach(condition -> actionLines.addAll(renderPrecondition(step, condition)));
+        actionLines.addAll(step.action().accept(new ShellActions(step)));
 
         var lines = new ArrayList<String>();
-        Optional<String> applied = appliedTest(step);
-        if (applied.isPresent() && !action.isEmpty()) {
-            lines.add("applied() { " + applied.get() + "; }");
+        Optional<String> alreadyApplied = findAlreadyAppliedTest(step);
+        if (alreadyApplied.isPresent() && !actionLines.isEmpty()) {
+            lines.add("applied() { " + alreadyApplied.get() + "; }");
             lines.add("if ! applied; then");
-            action.forEach(line -> lines.add("  " + line));
+            actionLines.forEach(line -> lines.add("  " + line));
             lines.add("fi");
         } else {
-            lines.addAll(action);
+            lines.addAll(actionLines);
         }
-        step.after().forEach(condition -> lines.addAll(check(step, condition)));
+        step.after().forEach(condition -> lines.addAll(renderCheck(step, condition)));
         return lines;
     }
 
-    /** A test that the action is not needed any more; empty if the script cannot tell, or the action runs in any case. */
-    private Optional<String> appliedTest(Step step) {
+    /**
+     * Returns a shell test that succeeds if the action is no longer needed. Returns empty if the script cannot check
+     * all postconditions, or if the action is never skipped.
+     */
+    private Optional<String> findAlreadyAppliedTest(Step step) {
         boolean alwaysRuns =
                 step.action().is(CALLED_IN_ANY_CASE) && step.action().leavesMetaGroup() == null;
         if (alwaysRuns || step.action().is(WAITS) || step.after().isEmpty()) {
@@ -99,14 +102,17 @@ public final class ShellPlan {
         return Optional.of(String.join(" && ", tests));
     }
 
-    /** A lost server that answers, and messages that the step would delete, stop the script at once: waiting is no remedy. */
-    private List<String> precondition(Step step, Condition condition) {
+    /**
+     * Returns the lines that check a precondition. A lost server that is reachable, and messages that the step would
+     * delete, stop the script at once, because waiting cannot fix either.
+     */
+    private List<String> renderPrecondition(Step step, Condition condition) {
         var lines = new ArrayList<String>();
         String test = condition.accept(checks).test();
         StreamId stream = condition.stream();
         if (!condition.silent().isEmpty()) {
-            lines.add("silent " + ShellText.names(condition.silent()) + " || fail "
-                    + message(
+            lines.add("silent " + ShellText.quoteNames(condition.silent()) + " || fail "
+                    + quoteMessage(
                             "a server answers that must be down before this step: " + Listing.any(condition.silent())));
             if (test != null) {
                 return lines;
@@ -114,18 +120,18 @@ public final class ShellPlan {
         }
         if (condition.protectsMessages() && test != null && stream != null) {
             return List.of(test + " || fail "
-                    + message(Messages.text(
+                    + quoteMessage(Messages.text(
                             """
                     before this step, it must hold that %s. Either clients wrote to it, or a restore was interrupted,
                     or no server answers. If nobody needs these messages, delete the stream with %s, then run this
-                    script again""", condition.sentence(), "`" + contexts.command("stream rm -f", stream) + "`")));
+                    script again""", condition.sentence(), "`" + contexts.streamCommand("stream rm -f", stream) + "`")));
         }
-        lines.addAll(check(step, condition));
+        lines.addAll(renderCheck(step, condition));
         return lines;
     }
 
-    /** Waits until the test of a condition succeeds, and asks the operator for what it does not cover. */
-    private List<String> check(Step step, Condition condition) {
+    /** Returns the lines that wait for the test of a condition, and ask the operator about what it does not cover. */
+    private List<String> renderCheck(Step step, Condition condition) {
         if (condition.empty()) {
             return List.of();
         }
@@ -133,11 +139,11 @@ public final class ShellPlan {
         var lines = new ArrayList<String>();
         if (check.test() != null) {
             lines.add("holds() { " + check.test() + "; }");
-            lines.add(ShellText.await(step, condition.sentence(), "holds"));
+            lines.add(ShellText.retryLine(step, condition.sentence(), "holds"));
         }
         if (check.hint() != null) {
             String unless = check.waiver() == null ? "" : check.waiver() + " || ";
-            lines.add(unless + "confirm " + message(condition.sentence()) + " " + message(check.hint()));
+            lines.add(unless + "confirm " + quoteMessage(condition.sentence()) + " " + quoteMessage(check.hint()));
         }
         return lines;
     }

@@ -9,33 +9,33 @@ import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Words and calls of a shell runbook, quoted so that the shell never interprets a name. */
+/** Quotes the words of a shell runbook, so that the shell never interprets a name. */
 final class ShellText {
     private ShellText() {}
 
-    /** A text for the operator, as one word. */
-    static String message(String text) {
+    /** Quotes a text for the operator as one shell word. */
+    static String quoteMessage(String text) {
         return ShellWord.of(Messages.shown(text));
     }
 
-    /** A string as nats-server writes it in JSON, with its quotes. */
-    static String json(String text) {
+    /** Returns a string as nats-server writes it in JSON, with its double quotes. */
+    static String toServerJson(String text) {
         return JsonText.inGo(JsonResult.line(text));
     }
 
-    /** A name as it stands between the quotes in JSON, as one word. */
-    static String name(String name) {
-        String json = json(name);
+    /** Escapes a name as nats-server does in JSON, and quotes it as one shell word. Scripts search replies for it. */
+    static String quoteName(String name) {
+        String json = toServerJson(name);
         return ShellWord.of(json.substring(1, json.length() - 1));
     }
 
-    /** The names of servers, each as one word. */
-    static String names(List<ServerName> servers) {
-        return servers.stream().map(server -> name(server.text())).collect(Collectors.joining(" "));
+    /** Quotes each server name as by {@link #quoteName}. */
+    static String quoteNames(List<ServerName> servers) {
+        return servers.stream().map(server -> quoteName(server.text())).collect(Collectors.joining(" "));
     }
 
-    /** Repeats a command until it succeeds, within the time limit of the step. */
-    static String await(Step step, String what, String command) {
-        return "await " + step.within().toSeconds() + " " + message(what) + " " + command;
+    /** Returns a line that repeats a command until it succeeds, within the timeout of the step. */
+    static String retryLine(Step step, String what, String command) {
+        return "await " + step.within().toSeconds() + " " + quoteMessage(what) + " " + command;
     }
 }

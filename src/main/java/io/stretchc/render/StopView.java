@@ -1,60 +1,94 @@
 package io.stretchc.render;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.stretchc.change.stop.CatchUp;
+import io.stretchc.change.stop.Obstacle;
 import io.stretchc.change.stop.StopAnswer;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonResult;
+import java.util.List;
 
-/** Renders whether servers can be stopped, and how far they have caught up after a restart. */
+/** Renders the results of {@code ok-to-stop}: whether servers can be stopped, and how far restarted ones have caught up. */
 public final class StopView {
-    private static final int MOST = 20;
+    private static final int MAX_OBSTACLES = 20;
 
     private StopView() {}
 
-    /** The answer for a person. */
+    private record AnswerDocument(
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("ok_to_stop") boolean okToStop,
+            @JsonProperty("servers") List<ServerName> servers,
+            @JsonProperty("looks") int observations,
+            @JsonProperty("obstacles") List<Obstacle> obstacles,
+            @JsonProperty("at_once") List<ServerName> stoppableAtOnce,
+            @JsonProperty("margin") int metaFaultTolerance,
+            @JsonProperty("tight_streams") int streamsWithoutFaultTolerance) {}
+
+    private record CatchUpDocument(
+            @JsonProperty("caught_up") boolean caughtUp,
+            @JsonUnwrapped CatchUp progress) {}
+
     public static String text(StopAnswer answer, Screen screen) {
-        String looks = answer.looks() == 1 ? "checked once" : "checked " + answer.looks() + " times";
-        boolean several = answer.servers().size() > 1;
-        var text = new TextLines();
-        if (answer.yes()) {
-            String all = several ? ", all at once" : "";
-            Object more = answer.margin() == 0 ? "no" : answer.margin();
-            String tight = answer.tight() == 0
-                    ? ""
-                    : Messages.text(", and %s [stream stops|streams stop] if another replica is lost", answer.tight());
-            text.line("""
-                    yes: %s can be stopped now%s (%s). After that, the meta group can lose %s more [member|members]%s.
-                    """, answer.servers(), all, looks, more, tight);
-            return screen.lines(text.toString());
+        return screen.lines(answer.yes() ? renderApproval(answer) : renderRefusal(answer, screen));
+    }
+
+    public static String text(CatchUp progress) {
+        if (!progress.silent().isEmpty()) {
+            return Messages.all(progress.silent(), " does", " do") + " not answer";
         }
-        text.line("no: %s cannot be stopped now%s (%s).", answer.servers(), several ? ", not all at once" : "", looks);
-        answer.obstacles().stream().limit(MOST).forEach(o -> text.add(screen.paragraph("  - ", "    ", o.text())));
-        text.more("  ", answer.obstacles().size() - MOST);
+        if (!progress.outside().isEmpty()) {
+            return Messages.all(progress.outside(), " is", " are") + " not current in the meta group";
+        }
+        String replicas = progress.current() + " of " + progress.replicas() + " replicas are current";
+        return progress.complete() ? replicas : replicas + ", " + progress.missing() + " entries are missing";
+    }
+
+    public static String json(StopAnswer answer) {
+        return JsonResult.document(new AnswerDocument(
+                answer.cluster(),
+                answer.yes(),
+                answer.servers(),
+                answer.looks(),
+                answer.obstacles(),
+                answer.atOnce(),
+                answer.margin(),
+                answer.tight()));
+    }
+
+    public static String json(CatchUp progress) {
+        return JsonResult.document(new CatchUpDocument(progress.complete(), progress));
+    }
+
+    private static String renderApproval(StopAnswer answer) {
+        String atOnce = answer.servers().size() > 1 ? ", all at once" : "";
+        // A number, not its text, so that it selects the singular or the plural.
+        Object faultTolerance = answer.margin() == 0 ? "no" : answer.margin();
+        String streamsAtRisk = answer.tight() == 0
+                ? ""
+                : Messages.text(", and %s [stream stops|streams stop] if another replica is lost", answer.tight());
+        return Messages.text(
+                        "yes: %s can be stopped now%s (%s). After that, the meta group can lose %s more [member|members]%s.",
+                        answer.servers(), atOnce, describeObservations(answer), faultTolerance, streamsAtRisk)
+                + "\n";
+    }
+
+    private static String renderRefusal(StopAnswer answer, Screen screen) {
+        String atOnce = answer.servers().size() > 1 ? ", not all at once" : "";
+        var text = new TextLines()
+                .line("no: %s cannot be stopped now%s (%s).", answer.servers(), atOnce, describeObservations(answer));
+        answer.obstacles().stream()
+                .limit(MAX_OBSTACLES)
+                .forEach(obstacle -> text.add(screen.paragraph("  - ", "    ", obstacle.text())));
+        text.addOmittedCount("  ", answer.obstacles().size() - MAX_OBSTACLES);
         if (!answer.atOnce().isEmpty()) {
             text.line("You can stop %s [now|at the same time].", answer.atOnce());
         }
-        return screen.lines(text.toString());
+        return text.toString();
     }
 
-    /** The answer as one JSON document. {@code format} increases when readers have to change. */
-    public static String json(StopAnswer answer) {
-        return JsonResult.text("cluster", answer.cluster(), "ok_to_stop", answer.yes(), "", answer);
-    }
-
-    /** How far servers have caught up. */
-    public static String text(CatchUp now) {
-        if (!now.silent().isEmpty()) {
-            return Messages.all(now.silent(), " does", " do") + " not answer";
-        }
-        if (!now.outside().isEmpty()) {
-            return Messages.all(now.outside(), " is", " are") + " not current in the meta group";
-        }
-        String replicas = now.current() + " of " + now.replicas() + " replicas are current";
-        return now.complete() ? replicas : replicas + ", " + now.missing() + " entries are missing";
-    }
-
-    /** How far servers have caught up, as one JSON document. */
-    public static String json(CatchUp now) {
-        return JsonResult.text("caught_up", now.complete(), "", now);
+    private static String describeObservations(StopAnswer answer) {
+        return answer.looks() == 1 ? "checked once" : "checked " + answer.looks() + " times";
     }
 }

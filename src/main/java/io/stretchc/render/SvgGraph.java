@@ -3,22 +3,24 @@ package io.stretchc.render;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Messages;
-import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Draws a topology as an SVG picture without scripts or references: other clusters above, the sites with their servers in
- * the middle, leaf clusters below, and then the placements, whose names stand in the servers that take their streams.
+ * Draws a topology as an SVG image without scripts or external references. From top to bottom it shows the clusters
+ * behind gateways, the sites with their servers, the leaf clusters, and the placements. Each server names the placements
+ * that it matches. Sizes are in pixels.
  */
 public final class SvgGraph {
-    private static final int COLUMN = 230;
+    private static final int COLUMN_WIDTH = 230;
     private static final int GAP = 14;
-    private static final int LINE = 16;
-    private static final int MOST_COLUMNS = 4;
-    private static final int LONGEST = 34;
+    private static final int LINE_HEIGHT = 16;
+    private static final int MAX_COLUMNS = 4;
+    private static final int MAX_LABEL_LENGTH = 34;
+    private static final int CHARACTER_WIDTH = 7;
 
     private static final String STYLE = """
         svg { font: 12px system-ui, sans-serif; color-scheme: light dark; max-width: 100%; height: auto; }
@@ -31,140 +33,165 @@ public final class SvgGraph {
         }
         """;
 
+    /** Where a connected cluster is drawn, relative to the cluster of the topology. */
+    private enum Position {
+        ABOVE,
+        BELOW
+    }
+
     private final ResolvedTopology topology;
     private final int columns;
     private final int width;
     private final StringBuilder body = new StringBuilder();
-    private int y = GAP;
+
+    /** The top of the next element, and in the end the height of the image. */
+    private int nextY = GAP;
 
     private SvgGraph(ResolvedTopology topology) {
         this.topology = topology;
         this.columns =
-                Math.max(2, Math.min(MOST_COLUMNS, topology.source().sites().size()));
-        this.width = columns * (COLUMN + GAP) + 3 * GAP;
+                Math.max(2, Math.min(MAX_COLUMNS, topology.source().sites().size()));
+        this.width = columns * (COLUMN_WIDTH + GAP) + 3 * GAP;
     }
 
-    /** The whole picture. */
     public static String render(ResolvedTopology topology) {
+        List<String> gatewayLabels = GraphLabels.gatewayRemotes(topology).stream()
+                .map(remote -> "cluster " + remote.name() + ", by gateway")
+                .toList();
+        List<String> leafLabels = topology.leafClusters().stream()
+                .map(GraphLabels::leafClusterLabel)
+                .toList();
+
         var graph = new SvgGraph(topology);
-        List<GatewaySpec.Remote> others = GraphWords.others(topology);
-        graph.neighbours(
-                others.stream().map(c -> "cluster " + c.name() + ", by gateway").toList(), true);
-        graph.cluster();
-        graph.neighbours(topology.leafClusters().stream().map(GraphWords::leaf).toList(), false);
-        graph.placements();
-        String title = escaped("The cluster " + topology.backbone().name());
+        graph.drawConnectedClusters(gatewayLabels, Position.ABOVE);
+        graph.drawCluster();
+        graph.drawConnectedClusters(leafLabels, Position.BELOW);
+        graph.drawPlacements();
+        String title = escape("The cluster " + topology.backbone().name());
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 %1$d %2$d" width="%1$d" height="%2$d">
                 <title>%3$s</title>
                 <style>
                 %4$s</style>
                 %5$s</svg>
-                """.formatted(graph.width, graph.y, title, STYLE, graph.body);
+                """.formatted(graph.width, graph.nextY, title, STYLE, graph.body);
     }
 
-    /** Boxes in rows, each with a line to the cluster, which is below or above them. */
-    private void neighbours(List<String> names, boolean above) {
-        for (int from = 0; from < names.size(); from += columns) {
-            int top = above ? y : y + GAP;
-            for (int i = from; i < Math.min(names.size(), from + columns); i++) {
-                int x = 2 * GAP + (i - from) * (COLUMN + GAP);
-                int end = above ? top + 2 * LINE : top;
-                String line = "<line x1=\"%1$d\" y1=\"%2$d\" x2=\"%1$d\" y2=\"%3$d\"/>\n";
-                body.append(line.formatted(x + COLUMN / 2, end, above ? end + GAP : end - GAP));
-                body.append(rect("", x, top, COLUMN, 2 * LINE));
-                text("", x + 8, top + LINE + 4, names.get(i), LONGEST);
+    /** Draws rows of boxes, each with a line towards the cluster. */
+    private void drawConnectedClusters(List<String> labels, Position position) {
+        int height = 2 * LINE_HEIGHT;
+        for (int rowStart = 0; rowStart < labels.size(); rowStart += columns) {
+            int top = position == Position.ABOVE ? nextY : nextY + GAP;
+            for (int i = rowStart; i < Math.min(labels.size(), rowStart + columns); i++) {
+                int x = columnX(i - rowStart);
+                if (position == Position.ABOVE) {
+                    drawVerticalLine(x + COLUMN_WIDTH / 2, top + height, top + height + GAP);
+                } else {
+                    drawVerticalLine(x + COLUMN_WIDTH / 2, top, top - GAP);
+                }
+                body.append(rectangle("", x, top, COLUMN_WIDTH, height));
+                drawText("", x + 8, top + LINE_HEIGHT + 4, labels.get(i), MAX_LABEL_LENGTH);
             }
-            y += 2 * LINE + GAP;
+            nextY += height + GAP;
         }
     }
 
-    private void cluster() {
-        int top = y;
-        int start = body.length();
-        text("name", 2 * GAP, y + LINE + 2, topology.backbone().name(), LONGEST);
-        y += 2 * LINE;
+    /** The height of a frame is known only after its content, so the frame is inserted before it, to be painted first. */
+    private void drawCluster() {
+        int top = nextY;
+        int frameOffset = body.length();
+        drawText("name", 2 * GAP, nextY + LINE_HEIGHT + 2, topology.backbone().name(), MAX_LABEL_LENGTH);
+        nextY += 2 * LINE_HEIGHT;
         List<Site> sites = topology.source().sites();
-        for (int from = 0; from < sites.size(); from += columns) {
-            int lowest = y;
-            for (int i = from; i < Math.min(sites.size(), from + columns); i++) {
-                lowest = Math.max(lowest, site(sites.get(i), 2 * GAP + (i - from) * (COLUMN + GAP)));
+        for (int rowStart = 0; rowStart < sites.size(); rowStart += columns) {
+            int bottom = nextY;
+            for (int i = rowStart; i < Math.min(sites.size(), rowStart + columns); i++) {
+                bottom = Math.max(bottom, drawSite(sites.get(i), columnX(i - rowStart), nextY));
             }
-            y = lowest + GAP;
+            nextY = bottom + GAP;
         }
-        body.insert(start, rect("cluster", GAP, top, width - 2 * GAP, y - top));
+        body.insert(frameOffset, rectangle("cluster", GAP, top, width - 2 * GAP, nextY - top));
     }
 
-    /** Draws a site and returns where it ends. */
-    private int site(Site site, int x) {
-        int start = body.length();
-        int at = y;
-        text("name", x + 10, at + LINE + 2, GraphWords.site(site), LONGEST);
-        at += LINE + 12;
-        for (ServerModel s : topology.backbone().in(site.name())) {
+    /** Draws a site with its servers, and returns its bottom edge. */
+    private int drawSite(Site site, int x, int top) {
+        int frameOffset = body.length();
+        drawText("name", x + 10, top + LINE_HEIGHT + 2, GraphLabels.siteLabel(site), MAX_LABEL_LENGTH);
+        int y = top + LINE_HEIGHT + 12;
+        for (ServerModel server : topology.backbone().in(site.name())) {
             String placements = topology.source().placements().stream()
-                    .filter(p -> GraphWords.takes(p, s))
-                    .map(p -> p.name().text())
+                    .filter(placement -> GraphLabels.canHost(server, placement))
+                    .map(placement -> placement.name().text())
                     .collect(Collectors.joining(", "));
-            String tags = String.join(", ", GraphWords.tags(topology, site, s));
-            at = server("", s.name().text(), x, at, tags, placements.isEmpty() ? "" : "takes " + placements);
+            String tags = String.join(", ", GraphLabels.distinguishingTags(topology, site, server));
+            y = drawServerBox(
+                    "", x, y, server.name().text(), List.of(tags, placements.isEmpty() ? "" : "takes " + placements));
         }
-        for (String line : GraphWords.reserves(topology, site)) {
-            int end = line.indexOf(' ');
-            at = server("ready", "", x, at, "ready: " + line.substring(0, end), line.substring(end + 1));
+        for (GraphLabels.StandbyLabel standby : GraphLabels.standbyLabels(topology, site)) {
+            y = drawServerBox("ready", x, y, "", List.of("ready: " + standby.role(), standby.servers()));
         }
-        body.insert(start, rect("site", x, y, COLUMN, at - y + 2));
-        return at + 2;
+        int bottom = y + 2;
+        body.insert(frameOffset, rectangle("site", x, top, COLUMN_WIDTH, bottom - top));
+        return bottom;
     }
 
-    private int server(String kind, String name, int x, int top, String... details) {
-        int at = top;
-        int start = body.length();
-        for (String line : List.of(name, details[0], details[1])) {
+    /** Draws a box with the name and the details that are not empty, and returns the top of the next box. */
+    private int drawServerBox(String cssClass, int x, int top, String name, List<String> details) {
+        int frameOffset = body.length();
+        int y = top;
+        for (String line : Stream.concat(Stream.of(name), details.stream()).toList()) {
             if (!line.isEmpty()) {
-                at += LINE;
-                text(line.equals(name) ? "name" : "faint", x + 16, at, line, LONGEST);
+                y += LINE_HEIGHT;
+                drawText(line.equals(name) ? "name" : "faint", x + 16, y, line, MAX_LABEL_LENGTH);
             }
         }
-        body.insert(start, rect(kind, x + 8, top, COLUMN - 16, at - top + 8));
-        return at + 16;
+        body.insert(frameOffset, rectangle(cssClass, x + 8, top, COLUMN_WIDTH - 16, y - top + 8));
+        return y + 16;
     }
 
-    private void placements() {
-        var lines = new ArrayList<String>();
-        topology.source().placements().forEach(p -> lines.add(GraphWords.placement(topology, p)));
-        String anywhere = GraphWords.anywhere(topology);
-        if (!anywhere.isEmpty()) {
-            lines.add(anywhere);
-        }
-        if (!lines.isEmpty()) {
-            y += GAP + LINE;
-            text("name", GAP, y, "Placements and their streams", LONGEST);
-            for (String line : lines) {
-                y += LINE;
-                text("faint", GAP, y + 2, line, (width - 2 * GAP) / 7);
+    private void drawPlacements() {
+        var labels = new ArrayList<String>();
+        topology.source()
+                .placements()
+                .forEach(placement -> labels.add(GraphLabels.placementLabel(topology, placement)));
+        GraphLabels.unplacedStreamsLabel(topology).ifPresent(labels::add);
+        if (!labels.isEmpty()) {
+            nextY += GAP + LINE_HEIGHT;
+            drawText("name", GAP, nextY, "Placements and their streams", MAX_LABEL_LENGTH);
+            for (String label : labels) {
+                nextY += LINE_HEIGHT;
+                drawText("faint", GAP, nextY + 2, label, (width - 2 * GAP) / CHARACTER_WIDTH);
             }
         }
-        y += GAP;
+        nextY += GAP;
     }
 
-    private static String rect(String kind, int x, int top, int wide, int tall) {
+    private void drawVerticalLine(int x, int fromY, int toY) {
+        body.append("<line x1=\"%1$d\" y1=\"%2$d\" x2=\"%1$d\" y2=\"%3$d\"/>\n".formatted(x, fromY, toY));
+    }
+
+    /** Draws a text. One that is too long is truncated, and gets a tooltip with the full text. */
+    private void drawText(String cssClass, int x, int y, String content, int maxLength) {
+        String visible = Messages.shortened(content, maxLength);
+        String tooltip = visible.equals(Messages.shown(content)) ? "" : "<title>" + escape(content) + "</title>";
+        body.append("<text%s x=\"%d\" y=\"%d\">%s%s</text>\n"
+                .formatted(classAttribute(cssClass), x, y, escape(visible), tooltip));
+    }
+
+    private static int columnX(int column) {
+        return 2 * GAP + column * (COLUMN_WIDTH + GAP);
+    }
+
+    private static String rectangle(String cssClass, int x, int y, int width, int height) {
         return "<rect%s x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" rx=\"5\"/>\n"
-                .formatted(type(kind), x, top, wide, tall);
+                .formatted(classAttribute(cssClass), x, y, width, height);
     }
 
-    private static String type(String kind) {
-        return kind.isEmpty() ? "" : " class=\"" + kind + "\"";
+    private static String classAttribute(String cssClass) {
+        return cssClass.isEmpty() ? "" : " class=\"" + cssClass + "\"";
     }
 
-    /** A text; one that is too long is cut, and stands whole in its tooltip. */
-    private void text(String kind, int x, int at, String content, int longest) {
-        String shown = Messages.shortened(content, longest);
-        String whole = shown.equals(Messages.shown(content)) ? "" : "<title>" + escaped(content) + "</title>";
-        body.append("<text%s x=\"%d\" y=\"%d\">%s%s</text>\n".formatted(type(kind), x, at, escaped(shown), whole));
-    }
-
-    private static String escaped(String text) {
+    private static String escape(String text) {
         return Messages.shown(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

@@ -8,90 +8,100 @@ import io.stretchc.language.diag.Severity;
 import io.stretchc.language.diag.Span;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Renders findings for a person at a terminal: position, code, message, source line, fix.
+ * Renders diagnostics for a terminal, each with its position, code, message, source line and fix.
  *
- * @param sources lines of each file, to show the place
+ * @param sources the lines of each file, by file name
  */
 public record TextDiagnostics(Map<String, List<String>> sources, Screen screen) {
-    private static final int WIDEST = 160;
+    private static final int MAX_EXCERPT_LENGTH = 160;
 
-    /** All findings, one paragraph for each cause. */
+    /** Renders one paragraph for each group of diagnostics with the same cause. */
     public String render(DiagnosticView view) {
-        var text = new StringBuilder();
-        FindingGroup.of(
-                        view.diagnostics(),
-                        Diagnostic::message,
-                        d -> List.of(d.file(), d.code(), d.severity(), d.fix()))
-                .forEach(a -> one(a, text));
-        return text.toString();
+        List<FindingGroup<Diagnostic>> groups =
+                FindingGroup.group(view.diagnostics(), Diagnostic::message, TextDiagnostics::causeOf);
+        return groups.stream().map(this::renderGroup).collect(Collectors.joining());
     }
 
-    private void one(FindingGroup<Diagnostic> alike, StringBuilder text) {
-        Diagnostic d = alike.first();
-        String severity = screen.painted(colour(d.severity()), d.severity().toString());
-        text.append(
-                screen.lines(place(d.file(), d.span()) + ": " + severity + " " + d.code() + ": " + d.message() + "\n"));
-        excerpt(d, text);
-        var more = new TextLines().add("    fix: " + d.fix() + "\n");
-        d.related().forEach(r -> more.add("    see: " + place(r.file(), r.span()) + ": " + r.message() + "\n"));
-        if (alike.all().size() > 1) {
-            String others = alike.others(o -> o.span().line() + ":" + o.span().column(), Integer.MAX_VALUE);
-            more.add("    the same at " + others + "\n");
+    private static Object causeOf(Diagnostic diagnostic) {
+        return List.of(diagnostic.file(), diagnostic.code(), diagnostic.severity(), diagnostic.fix());
+    }
+
+    private String renderGroup(FindingGroup<Diagnostic> group) {
+        Diagnostic diagnostic = group.first();
+        String severity = screen.highlight(
+                colourOf(diagnostic.severity()), diagnostic.severity().toString());
+        String headline = position(diagnostic.file(), diagnostic.span()) + ": " + severity + " " + diagnostic.code()
+                + ": " + diagnostic.message() + "\n";
+        String excerpt = findSourceLine(diagnostic)
+                .map(line -> renderExcerpt(line, diagnostic.span()))
+                .orElse("");
+
+        var notes = new TextLines().add("    fix: " + diagnostic.fix() + "\n");
+        for (var related : diagnostic.related()) {
+            notes.add("    see: " + position(related.file(), related.span()) + ": " + related.message() + "\n");
         }
-        text.append(screen.lines(more.toString()));
+        if (group.hasOthers()) {
+            String others = group.listOthers(
+                    other -> other.span().line() + ":" + other.span().column(), Integer.MAX_VALUE);
+            notes.add("    the same at " + others + "\n");
+        }
+        return screen.lines(headline) + excerpt + screen.lines(notes.toString());
     }
 
-    private void excerpt(Diagnostic d, StringBuilder text) {
-        List<String> lines = sources.getOrDefault(d.file(), List.of());
-        int index = d.span().line() - 1;
-        boolean wholeFile = d.span().equals(Span.START);
-        if (wholeFile || index >= lines.size() || lines.get(index).isBlank()) {
-            return;
+    /** Returns the line of the diagnostic, unless it is blank, too long, or contains a control character or a secret. */
+    private Optional<String> findSourceLine(Diagnostic diagnostic) {
+        List<String> lines = sources.getOrDefault(diagnostic.file(), List.of());
+        int index = diagnostic.span().line() - 1;
+        boolean isAboutEntireFile = diagnostic.span().equals(Span.START);
+        if (isAboutEntireFile || index >= lines.size()) {
+            return Optional.empty();
         }
         String line = lines.get(index);
-        boolean shown = line.length() <= WIDEST
-                && line.codePoints().noneMatch(Messages::acts)
-                && !Secrets.looksSecret(line)
-                && d.code() != Code.AC105;
-        if (!shown) {
-            return;
-        }
-        String margin = String.format("%5d | ", d.span().line());
-        int room = screen.columns() == 0 ? WIDEST : screen.columns() - margin.length();
-        int from = Math.min(d.span().column() - 1, line.length());
-        int to = d.span().endLine() == d.span().line() ? Math.min(d.span().endColumn() - 1, line.length()) : from + 1;
-        int left = Math.max(0, Math.min(from - room / 2, line.codePointCount(0, line.length()) - room));
-        text.append(margin).append(part(line, left, room)).append('\n');
-        text.append(" ".repeat(margin.length() - 2))
-                .append("| ")
-                .append(" ".repeat(from - left))
-                .append("^".repeat(Math.max(1, Math.min(to - from, room - from + left))))
-                .append('\n');
+        boolean mayContainSecret = Secrets.looksSecret(line) || diagnostic.code() == Code.AC105;
+        boolean isPrintable = !line.isBlank()
+                && line.length() <= MAX_EXCERPT_LENGTH
+                && line.codePoints().noneMatch(Messages::acts);
+        return isPrintable && !mayContainSecret ? Optional.of(line) : Optional.empty();
     }
 
-    /** The part of a line that fits. */
-    private static String part(String line, int left, int room) {
-        int[] characters = line.codePoints().skip(left).limit(room).toArray();
-        if (left > 0) {
-            characters[0] = '…';
-        }
-        if (line.codePointCount(0, line.length()) > left + room) {
-            characters[room - 1] = '…';
-        }
-        return new String(characters, 0, characters.length);
+    /** Renders the part of the line around the span that fits the screen, and carets below the span. */
+    private String renderExcerpt(String line, Span span) {
+        String gutter = String.format("%5d | ", span.line());
+        int width = screen.isTerminal() ? screen.columns() - gutter.length() : MAX_EXCERPT_LENGTH;
+        int start = Math.min(span.column() - 1, line.length());
+        int end = span.endLine() == span.line() ? Math.min(span.endColumn() - 1, line.length()) : start + 1;
+        int skipped = Math.max(0, Math.min(start - width / 2, line.codePointCount(0, line.length()) - width));
+        int caretOffset = start - skipped;
+        int caretCount = Math.max(1, Math.min(end - start, width - caretOffset));
+        return gutter + clip(line, skipped, width) + "\n" + " ".repeat(gutter.length() - 2) + "| "
+                + " ".repeat(caretOffset) + "^".repeat(caretCount) + "\n";
     }
 
-    private static String place(String file, Span at) {
-        return file + ":" + at.line() + ":" + at.column();
+    /** Returns a window of the line, with an ellipsis at each end at which the line continues. */
+    private static String clip(String line, int skipped, int width) {
+        int[] codePoints = line.codePoints().skip(skipped).limit(width).toArray();
+        if (skipped > 0) {
+            codePoints[0] = '…';
+        }
+        if (line.codePointCount(0, line.length()) > skipped + width) {
+            codePoints[width - 1] = '…';
+        }
+        return new String(codePoints, 0, codePoints.length);
     }
 
-    private static int colour(Severity severity) {
+    private static String position(String file, Span span) {
+        return file + ":" + span.line() + ":" + span.column();
+    }
+
+    private static Screen.Colour colourOf(Severity severity) {
         return switch (severity) {
-            case ERROR -> 31;
-            case WARNING -> 33;
-            case HINT -> 36;
+            case ERROR -> Screen.Colour.RED;
+            case WARNING -> Screen.Colour.YELLOW;
+            case HINT -> Screen.Colour.CYAN;
         };
     }
 }

@@ -5,26 +5,28 @@ import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.Messages;
 import org.jspecify.annotations.Nullable;
 
-/** A text that grows line by line. */
+/** Builds a text line by line. */
 public final class TextLines {
     private final StringBuilder text = new StringBuilder();
 
-    /** Adds a line with values in its places, as {@link Messages#text} puts them there. Blanks at its beginning stay. */
+    /** Adds a line that is formatted by {@link Messages#text}, but keeps its leading spaces. */
     @FormatMethod
-    public TextLines line(@FormatString String line, @Nullable Object... values) {
-        int indent = line.length() - line.stripLeading().length();
-        return add(line.substring(0, indent) + Messages.text(line, values) + "\n");
+    public TextLines line(@FormatString String format, @Nullable Object... values) {
+        int indent = format.length() - format.stripLeading().length();
+        return add(format.substring(0, indent) + Messages.text(format, values) + "\n");
     }
 
-    /** Adds a text that ends its lines itself. */
+    /** Adds text as it is, without a line break. */
     public TextLines add(String lines) {
         text.append(lines);
         return this;
     }
 
-    /** Says how many things a list leaves out, if any. */
-    TextLines more(String indent, int left) {
-        return left <= 0 ? this : add(indent + "and " + left + " more; `--format json` lists all\n");
+    /** Adds a line that says how many entries a list omits. Does nothing unless the number is positive. */
+    void addOmittedCount(String indent, int omitted) {
+        if (omitted > 0) {
+            add(indent + "and " + omitted + " more; `--format json` lists all\n");
+        }
     }
 
     public void clear() {

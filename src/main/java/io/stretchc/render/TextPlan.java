@@ -5,122 +5,178 @@ import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
-/** A plan for a terminal. */
+/**
+ * Renders a plan as plain text. Use the static methods; an instance is one rendering in progress.
+ *
+ * @param text the text so far
+ */
 public record TextPlan(Screen screen, TextLines text) {
-    /** The plan as text for a file. */
+    private static final String DETAIL_INDENT = "     ";
+    private static final String DETAIL_HANGING_INDENT = "       ";
+
+    /** How much is shown of the steps. */
+    private enum StepDetail {
+        /** One line for each group of similar steps. */
+        TITLES,
+        /** Every step with its reason, conditions, manual instructions and undo. */
+        FULL
+    }
+
+    /** Renders the plan with all details of its steps, for a file. */
     public static String render(PlanView view) {
         return render(view, Screen.FILE);
     }
 
+    /** Renders the plan with all details of its steps. */
     public static String render(PlanView view, Screen screen) {
-        return new TextPlan(screen, new TextLines()).render(view, false);
+        return new TextPlan(screen, new TextLines()).renderPlan(view, StepDetail.FULL);
     }
 
-    /** The plan as text, with one line for each step. */
+    /** Renders the plan with one line for each group of similar steps. */
     public static String summary(PlanView view, Screen screen) {
-        return new TextPlan(screen, new TextLines()).render(view, true);
+        return new TextPlan(screen, new TextLines()).renderPlan(view, StepDetail.TITLES);
     }
 
-    private String render(PlanView view, boolean brief) {
+    private String renderPlan(PlanView view, StepDetail detail) {
         Plan plan = view.plan();
         if (plan.isEmpty()) {
-            return screen.lines(screen.paragraph("", "", Messages.shown(EmptyPlanText.of(plan))));
-        }
-        text.add(Messages.shown(plan.scenario().title()) + "\n\n");
-        var facts = screen.table()
-                .add("plan", screen.columns() == 0 ? view.id() : Plan.shortId(view.id()))
-                .add("cluster", Messages.shown(plan.cluster()) + ", nats-server " + plan.version());
-        if (!PlanWords.technique(plan).isEmpty()) {
-            facts.add("technique", PlanWords.technique(plan));
-        }
-        StepId turn = plan.pointOfNoReturn();
-        facts.add("point of no return", turn == null ? "none, every step can be undone" : turn.text());
-        text.add(facts.text("  "));
-        paragraph("  ", "  ", plan.strategy().reason());
-        text.add("\nWhat may be lost\n");
-        List<List<PlanWords.Loss>> losses = PlanWords.losses(plan);
-        if (losses.isEmpty()) {
-            paragraph("  ", "  ", PlanWords.noLoss(plan));
-        }
-        for (List<PlanWords.Loss> alike : losses) {
-            PlanWords.Loss l = alike.get(0);
-            text.add("  " + Messages.shown(l.name() + " of " + l.account() + ": " + l.fate()) + "\n");
-            paragraph("    ", "    ", l.why());
-            if (alike.size() > 1) {
-                paragraph("    ", "    ", "The same for " + PlanWords.others(alike));
+            addParagraph("", "", PlanDescriptions.describeEmptyPlan(plan));
+        } else {
+            addHeader(view);
+            addLossReport(plan);
+            addWarnings(plan);
+            addSteps(view, detail);
+            if (!view.file().isEmpty()) {
+                text.add("\nTo apply it\n  " + Messages.shown(view.applyCommand()) + "\n");
             }
         }
-        text.add(plan.warnings().isEmpty() ? "" : "\nBefore you approve\n");
-        plan.warnings().forEach(w -> paragraph("  - ", "    ", w));
-        text.add("\nSteps\n");
-        if (!brief) {
-            paragraph("  ", "  ", PlanWords.CONTEXTS);
-        }
-        steps(view, brief);
-        text.add(view.file().isEmpty() ? "" : "\nTo apply it\n  " + Messages.shown(view.command()) + "\n");
         return screen.lines(text.toString());
     }
 
-    private void paragraph(String first, String rest, String said) {
-        text.add(screen.paragraph(first, rest, Messages.shown(said)));
+    private void addHeader(PlanView view) {
+        Plan plan = view.plan();
+        text.add(Messages.shown(plan.scenario().title()) + "\n\n");
+        Columns table = screen.table()
+                .add("plan", screen.isTerminal() ? Plan.shortId(view.id()) : view.id())
+                .add("cluster", Messages.shown(plan.cluster()) + ", nats-server " + plan.version());
+        String technique = PlanDescriptions.describeTechnique(plan);
+        if (!technique.isEmpty()) {
+            table.add("technique", technique);
+        }
+        StepId pointOfNoReturn = plan.pointOfNoReturn();
+        table.add(
+                "point of no return",
+                pointOfNoReturn == null ? "none, every step can be undone" : pointOfNoReturn.text());
+        text.add(table.text("  "));
+        addParagraph("  ", "  ", plan.strategy().reason());
     }
 
-    private void steps(PlanView view, boolean brief) {
-        var first = new LinkedHashMap<Object, Integer>();
-        for (AlikeSteps group : AlikeSteps.of(view.plan())) {
+    private void addLossReport(Plan plan) {
+        text.add("\nWhat may be lost\n");
+        List<LossRow.SimilarRows> losses = LossRow.groupAll(plan);
+        if (losses.isEmpty()) {
+            addParagraph("  ", "  ", PlanDescriptions.describeEmptyLossReport(plan));
+        }
+        for (LossRow.SimilarRows rows : losses) {
+            LossRow first = rows.first();
+            text.add("  " + Messages.shown(first.name() + " of " + first.account() + ": " + first.outcome()) + "\n");
+            addParagraph("    ", "    ", first.explanation());
+            if (!rows.others().isEmpty()) {
+                addParagraph("    ", "    ", "The same for " + rows.joinOtherLabels());
+            }
+        }
+    }
+
+    private void addWarnings(Plan plan) {
+        if (!plan.warnings().isEmpty()) {
+            text.add("\nBefore you approve\n");
+            plan.warnings().forEach(warning -> addParagraph("  - ", "    ", warning));
+        }
+    }
+
+    private void addSteps(PlanView view, StepDetail detail) {
+        text.add("\nSteps\n");
+        if (detail == StepDetail.FULL) {
+            addParagraph("  ", "  ", PlanDescriptions.CONTEXTS_NOTE);
+        }
+        var firstNumberByKey = new HashMap<Object, Integer>();
+        for (StepGroup group : StepGroup.groupAll(view.plan())) {
             if (view.plan().turnsAt(group.steps().get(0))) {
                 text.add("  ---- point of no return: what follows cannot be undone ----\n");
             }
-            if (brief) {
-                title(group, view);
-                continue;
-            }
-            int number = group.number();
-            for (Step step : group.steps()) {
-                title(new AlikeSteps(number, 1, List.of(step)), view);
-                Integer like = first.putIfAbsent(PlanWords.kind(step), number);
-                number++;
-                details(step, like == null);
-                text.add(like == null ? "" : "     reason, conditions and undo: as in step " + like + "\n");
+            if (detail == StepDetail.TITLES) {
+                addTitle(group, view);
+            } else {
+                addEachStep(group, view, firstNumberByKey);
             }
         }
     }
 
-    private void title(AlikeSteps steps, PlanView view) {
-        String state = PlanWords.progress(steps.steps(), view);
-        String title = Messages.shown(steps.title());
-        if (PlanWords.state(steps.steps(), view) == StepState.SKIPPED) {
-            // Scripts read `done` in the brackets as "nothing is left to do", so the skip goes before the title.
-            title = state.toUpperCase(Locale.ROOT) + ": " + title;
-            state = "done";
+    /**
+     * Adds the steps of a group one by one. A step that is similar to an earlier one refers to it for its details.
+     *
+     * @param firstNumberByKey the number of the first step with each {@link StepGroup#similarityKey}; this method adds to it
+     */
+    private void addEachStep(StepGroup group, PlanView view, Map<Object, Integer> firstNumberByKey) {
+        int number = group.firstNumber();
+        for (Step step : group.steps()) {
+            addTitle(StepGroup.ofSingleStep(number, step), view);
+            Integer similarStep = firstNumberByKey.putIfAbsent(StepGroup.similarityKey(step), number);
+            if (similarStep == null) {
+                addDetails(step);
+            } else {
+                addManualInstructions(step);
+                text.add(DETAIL_INDENT + "reason, conditions and undo: as in step " + similarStep + "\n");
+            }
+            number++;
         }
-        StepId first = steps.steps().get(0).id();
-        StepId last = steps.steps().get(steps.steps().size() - 1).id();
-        text.add("%3s. ".formatted(steps.numbers()));
+    }
+
+    private void addTitle(StepGroup group, PlanView view) {
+        List<Step> steps = group.steps();
+        String progress = RunProgress.describe(steps, view);
+        String title = Messages.shown(group.title());
+        if (RunProgress.combinedState(steps, view) == StepState.SKIPPED) {
+            // Scripts read `done` in the brackets as "nothing is left to do", so the skip goes before the title.
+            title = progress.toUpperCase(Locale.ROOT) + ": " + title;
+            progress = "done";
+        }
+        StepId firstId = steps.get(0).id();
+        StepId lastId = steps.get(steps.size() - 1).id();
+        String ids = firstId.equals(lastId) ? firstId.text() : firstId + " to " + lastId;
+        text.add("%3s. ".formatted(group.numberRange()));
         text.line(
                 "%s  [%s, %s%s]",
                 title,
-                first.equals(last) ? first : first + " to " + last,
-                PlanWords.risk(steps.risk()),
-                state.isEmpty() ? "" : ", " + state);
+                ids,
+                PlanDescriptions.describeRisk(group.highestRisk()),
+                progress.isEmpty() ? "" : ", " + progress);
     }
 
-    /** What to do by hand for a step, and all else about it unless another one is the same in that. */
-    private void details(Step step, boolean whole) {
-        if (whole) {
-            paragraph("     ", "     ", step.reason());
-            step.before().forEach(c -> paragraph("     before: ", "       ", c.sentence()));
-        }
-        step.byHand().commands().forEach(c -> text.add("     $ " + Messages.shown(c) + "\n"));
-        paragraph("     by hand: ", "       ", step.byHand().expect());
-        if (whole) {
-            String within = ", within " + PlanWords.duration(step.within());
-            step.after().forEach(c -> paragraph("     after: ", "       ", c.sentence() + within));
-            paragraph("     undo: ", "       ", step.undo() == null ? "cannot be undone" : step.undo());
-        }
+    private void addDetails(Step step) {
+        addParagraph(DETAIL_INDENT, DETAIL_INDENT, step.reason());
+        step.before().forEach(condition -> addDetail("before", condition.sentence()));
+        addManualInstructions(step);
+        String timeout = ", within " + PlanDescriptions.describeTimeout(step);
+        step.after().forEach(condition -> addDetail("after", condition.sentence() + timeout));
+        addDetail("undo", PlanDescriptions.describeUndo(step));
+    }
+
+    private void addManualInstructions(Step step) {
+        step.byHand().commands().forEach(command -> text.add(DETAIL_INDENT + "$ " + Messages.shown(command) + "\n"));
+        addDetail("by hand", step.byHand().expect());
+    }
+
+    private void addDetail(String label, String content) {
+        addParagraph(DETAIL_INDENT + label + ": ", DETAIL_HANGING_INDENT, content);
+    }
+
+    private void addParagraph(String firstPrefix, String otherPrefix, String content) {
+        text.add(screen.paragraph(firstPrefix, otherPrefix, Messages.shown(content)));
     }
 }

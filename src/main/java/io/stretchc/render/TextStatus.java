@@ -14,172 +14,217 @@ import io.stretchc.platform.json.JsonResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Renders a status for a person at a terminal: first the state, then sites, servers and streams with problems, then the
- * next steps.
- */
+/** Renders the status of a cluster for a terminal: its state, sites and servers, the stream problems, and what to do. */
 public record TextStatus(Screen screen) {
-    private static final int MOST_TROUBLES = 20;
-    private static final int MOST_WARNINGS = 12;
-    private static final int MOST_NAMES = 8;
+    private static final int MAX_PROBLEM_GROUPS = 20;
+    private static final int MAX_WARNINGS = 12;
+    private static final int MAX_STREAMS_PER_GROUP = 8;
 
-    /** The whole text. */
     public String render(ClusterStatus status) {
-        var text = new TextLines();
-        String headline = status.headline().replaceFirst(status.state().title(), painted(status.state()));
-        text.add(screen.paragraph("", "  ", Messages.plain(status.cluster()) + "  " + headline + ".") + "\n");
+        var text = new TextLines().add(renderHeadline(status) + "\n");
         if (status.splitBrain() != null) {
-            text.add(sides(status.splitBrain()) + "\n");
+            text.add(renderSplitBrain(status.splitBrain()) + "\n");
         }
-        meta(status.meta(), text);
-        text.add("\n" + sites(status.sites()) + "\n" + servers(status.servers()));
-        troubles(status, text);
-        if (!status.warnings().isEmpty()) {
-            text.add("\nWARNINGS\n");
-            status.warnings().stream().limit(MOST_WARNINGS).forEach(w -> text.add(screen.paragraph("  ", "      ", w)));
-            text.more("  ", status.warnings().size() - MOST_WARNINGS);
-        }
-        text.add(status.next().isEmpty() ? "" : "\nNEXT\n");
-        for (NextStep step : status.next()) {
-            text.add(screen.paragraph("  ", "  ", step.text()));
-            text.add(step.command() == null ? "" : "      " + step.command() + "\n");
-        }
+        text.add(describeMetaGroup(status.meta()) + "\n\n");
+        text.add(renderSites(status.sites()) + "\n");
+        text.add(renderServers(status.servers()) + "\n");
+        text.add(summarizeStreams(status) + "\n");
+        text.add(renderStreamProblems(status.troubles()));
+        text.add(renderWarnings(status.warnings()));
+        text.add(renderNextSteps(status.next()));
         return screen.lines(text.toString());
     }
 
-    private String painted(ClusterState state) {
-        int colour = switch (state) {
-            case HEALTHY -> 32;
-            case UNCLEAR, DEGRADED, RESTORING -> 33;
-            case RESCUED, NO_META_QUORUM, SPLIT -> 31;
+    /** Renders the headline, with the name of the state in its colour. */
+    private String renderHeadline(ClusterStatus status) {
+        ClusterState state = status.state();
+        Screen.Colour colour = switch (state) {
+            case HEALTHY -> Screen.Colour.GREEN;
+            case UNCLEAR, DEGRADED, RESTORING -> Screen.Colour.YELLOW;
+            case RESCUED, NO_META_QUORUM, SPLIT -> Screen.Colour.RED;
         };
-        return Matcher.quoteReplacement(screen.painted(colour, state.title()));
+        String highlighted = Matcher.quoteReplacement(screen.highlight(colour, state.title()));
+        String headline = status.headline().replaceFirst(Pattern.quote(state.title()), highlighted);
+        return screen.paragraph("", "  ", Messages.plain(status.cluster()) + "  " + headline + ".");
     }
 
-    private String sides(SplitBrain split) {
-        var table = screen.table().add("SIDE", "META LEADER", "SERVERS");
-        boolean known = split.sides().stream().anyMatch(SplitBrain.Side::lost);
-        String other = known ? "surviving" : "undecided";
-        for (SplitBrain.Side side : split.sides()) {
-            List<String> names = side.servers().stream()
+    private String renderSplitBrain(SplitBrain splitBrain) {
+        Columns table = screen.table().add("SIDE", "META LEADER", "SERVERS");
+        boolean isAnySideLost = splitBrain.sides().stream().anyMatch(SplitBrain.Side::lost);
+        String otherSideLabel = isAnySideLost ? "surviving" : "undecided";
+        for (SplitBrain.Side side : splitBrain.sides()) {
+            String servers = side.servers().stream()
                     .map(s -> Messages.plain(s.name().text()) + (s.standIn() ? " (stand-in)" : ""))
-                    .toList();
-            table.add(
-                    side.lost() ? "declared lost" : other,
-                    side.metaLeader() == null
-                            ? "-"
-                            : Messages.plain(side.metaLeader().text()),
-                    String.join(", ", names));
+                    .collect(Collectors.joining(", "));
+            table.add(side.lost() ? "declared lost" : otherSideLabel, nameOrDash(side.metaLeader()), servers);
         }
         return table.text("");
     }
 
-    private static void meta(MetaStatus meta, TextLines text) {
+    private static String describeMetaGroup(MetaStatus meta) {
         if (meta.size() == 0) {
-            text.line("META GROUP  none: no server reports one");
-            return;
+            return "META GROUP  none: no server reports one";
         }
-        String leader = meta.leader() == null ? "no leader" : "leader " + Messages.plain(String.valueOf(meta.leader()));
+        String leader = meta.leader() == null
+                ? "no leader"
+                : "leader " + Messages.plain(meta.leader().text());
         String rescue = meta.rescue() ? " (rescue; a majority is " + meta.natural() + ")" : "";
-        String margin = meta.quorate()
+        String faultTolerance = meta.quorate()
                 ? meta.margin() + " more may fail"
                 : Math.max(1, meta.needed() - meta.live()) + " too few";
-        text.line(
+        return Messages.text(
                 "META GROUP  %s, %s of %s members answer, %s needed%s, %s",
-                leader, meta.live(), meta.size(), meta.needed(), rescue, margin);
+                leader, meta.live(), meta.size(), meta.needed(), rescue, faultTolerance);
     }
 
-    private String sites(List<SiteStatus> sites) {
-        var table = screen.table().add("SITE", "ANSWER", "");
+    private String renderSites(List<SiteStatus> sites) {
+        Columns table = screen.table().add("SITE", "ANSWER", "");
         for (SiteStatus site : sites) {
-            var notes = new ArrayList<String>();
-            if (site.preferred()) {
-                notes.add("preferred for the meta leader");
-            }
-            if (site.reserves() > 0) {
-                notes.add(site.reserves() + (site.reserves() == 1 ? " reserve is up" : " reserves are up"));
-            }
-            if (site.silent()) {
-                notes.add(site.apart() ? "alive but cut off from here" : "no server answers");
-            }
             table.add(
                     Messages.plain(site.name().text()),
                     site.answering() + " of " + site.expected(),
-                    String.join(", ", notes));
+                    String.join(", ", listSiteNotes(site)));
         }
         return table.text("");
     }
 
-    private String servers(List<ServerStatus> servers) {
-        var table = screen.table().add("SERVER", "SITE", "VERSION", "JETSTREAM", "COPIES", "LEADS", "");
-        for (ServerStatus s : servers) {
-            table.add(
-                    Messages.plain(s.name().text()),
-                    s.site() == null ? "-" : Messages.plain(s.site().text()),
-                    s.version() == null ? "-" : s.version().toString(),
-                    s.jetstream() == null ? "-" : JsonResult.word(s.jetstream()),
-                    s.answers() ? Integer.toString(s.copies()) : "-",
-                    s.answers() ? Integer.toString(s.leads()) : "-",
-                    String.join(", ", notes(s)));
-        }
-        return table.text("");
-    }
-
-    private static List<String> notes(ServerStatus s) {
+    private static List<String> listSiteNotes(SiteStatus site) {
         var notes = new ArrayList<String>();
-        if (s.unheard()) {
-            notes.add("runs, but has not told everything");
-        } else if (!s.answers()) {
-            notes.add(s.cutOff() ? "alive but cut off from here" : "does not answer");
+        if (site.preferred()) {
+            notes.add("preferred for the meta leader");
         }
-        if (s.metaLeader()) {
+        if (site.reserves() > 0) {
+            notes.add(site.reserves() + (site.reserves() == 1 ? " reserve is up" : " reserves are up"));
+        }
+        if (site.silent()) {
+            notes.add(site.apart() ? "alive but cut off from here" : "no server answers");
+        }
+        return notes;
+    }
+
+    private String renderServers(List<ServerStatus> servers) {
+        Columns table = screen.table().add("SERVER", "SITE", "VERSION", "JETSTREAM", "COPIES", "LEADS", "");
+        for (ServerStatus server : servers) {
+            String version = server.version() == null ? "-" : server.version().toString();
+            String jetStream = server.jetstream() == null ? "-" : JsonResult.word(server.jetstream());
+            String replicas = server.answers() ? Integer.toString(server.copies()) : "-";
+            String leaders = server.answers() ? Integer.toString(server.leads()) : "-";
+            table.add(
+                    Messages.plain(server.name().text()),
+                    nameOrDash(server.site()),
+                    version,
+                    jetStream,
+                    replicas,
+                    leaders,
+                    String.join(", ", listServerNotes(server)));
+        }
+        return table.text("");
+    }
+
+    private static List<String> listServerNotes(ServerStatus server) {
+        var notes = new ArrayList<String>();
+        if (server.unheard()) {
+            notes.add("runs, but has not told everything");
+        } else if (!server.answers()) {
+            notes.add(server.cutOff() ? "alive but cut off from here" : "does not answer");
+        }
+        if (server.metaLeader()) {
             notes.add("meta leader");
         }
-        if (s.role() == null) {
+        if (server.role() == null) {
             notes.add("not in the topology");
-        } else if (s.role() != Role.SERVER) {
-            notes.add(JsonResult.word(s.role()).replace('_', '-'));
+        } else if (server.role() != Role.SERVER) {
+            notes.add(server.role().title());
         }
-        if (Boolean.FALSE.equals(s.metaMember()) && s.answers()) {
+        if (Boolean.FALSE.equals(server.metaMember()) && server.answers()) {
             notes.add("not a member of the meta group");
         }
-        if (s.evacuated()) {
+        if (server.evacuated()) {
             notes.add("evacuated");
         }
-        if (s.tagsDiffer()) {
+        if (server.tagsDiffer()) {
             notes.add("tags differ");
         }
         return notes;
     }
 
-    private void troubles(ClusterStatus status, TextLines text) {
-        long all = Problem.streams(status.troubles(), t -> true);
-        long unclear = Problem.streams(status.troubles(), t -> t.reason().unclear());
-        long streams = Problem.streams(
-                status.troubles(), t -> !t.reason().harmless() && !t.reason().unclear());
-        String notes = (unclear > 0 ? ", " + unclear + " not fully" : "")
-                + (all > streams + unclear ? ", " + (all - streams - unclear) + " with notes" : "")
-                + (streams > status.streams() ? " (including declared streams that were not seen)" : "")
-                + (status.undeclaredStreams() > 0
-                        ? ", " + status.undeclaredStreams() + " not declared in the topology"
-                        : "");
-        text.add("\n");
-        text.line("STREAMS  %s seen, %s with problems%s", status.streams(), streams == 0 ? "none" : streams, notes);
-        List<Problem> told = status.troubles().stream()
-                .filter(t -> !t.reason().unclear()) // the headline and the warnings say which servers are the cause
-                .toList();
-        List<FindingGroup<Problem>> groups = FindingGroup.of(told, Problem::text, Problem::reason);
-        for (FindingGroup<Problem> alike : groups.stream().limit(MOST_TROUBLES).toList()) {
-            Problem t = alike.first();
-            text.add(
-                    screen.paragraph("  ", "      ", name(t) + "  " + t.reason().title() + ": " + t.text()));
-            text.add(alike.same(screen, "      ", TextStatus::name, MOST_NAMES));
+    private static String summarizeStreams(ClusterStatus status) {
+        List<Problem> problems = status.troubles();
+        long mentioned = Problem.streams(problems, problem -> true);
+        long partiallyObserved =
+                Problem.streams(problems, problem -> problem.reason().unclear());
+        long unhealthy = Problem.streams(
+                problems,
+                problem -> !problem.reason().harmless() && !problem.reason().unclear());
+        long withNotes = mentioned - unhealthy - partiallyObserved;
+
+        var summary = new StringBuilder("STREAMS  " + status.streams() + " seen, ");
+        summary.append(unhealthy == 0 ? "none" : Long.toString(unhealthy)).append(" with problems");
+        if (partiallyObserved > 0) {
+            summary.append(", " + partiallyObserved + " not fully");
         }
-        text.more("  ", groups.size() - MOST_TROUBLES);
+        if (withNotes > 0) {
+            summary.append(", " + withNotes + " with notes");
+        }
+        if (unhealthy > status.streams()) {
+            summary.append(" (including declared streams that were not seen)");
+        }
+        if (status.undeclaredStreams() > 0) {
+            summary.append(", " + status.undeclaredStreams() + " not declared in the topology");
+        }
+        return summary.toString();
     }
 
-    private static String name(Problem t) {
-        return Messages.plain(t.account()) + "/" + Messages.plain(t.stream());
+    /** Omits partially observed streams, because the headline and the warnings name the servers that are the cause. */
+    private String renderStreamProblems(List<Problem> problems) {
+        List<Problem> certain =
+                problems.stream().filter(problem -> !problem.reason().unclear()).toList();
+        List<FindingGroup<Problem>> groups = FindingGroup.group(certain, Problem::text, Problem::reason);
+        var text = new TextLines();
+        for (FindingGroup<Problem> group :
+                groups.stream().limit(MAX_PROBLEM_GROUPS).toList()) {
+            Problem first = group.first();
+            text.add(screen.paragraph(
+                    "  ", "      ", streamPath(first) + "  " + first.reason().title() + ": " + first.text()));
+            text.add(group.renderOthers(screen, "      ", TextStatus::streamPath, MAX_STREAMS_PER_GROUP));
+        }
+        text.addOmittedCount("  ", groups.size() - MAX_PROBLEM_GROUPS);
+        return text.toString();
+    }
+
+    private String renderWarnings(List<String> warnings) {
+        if (warnings.isEmpty()) {
+            return "";
+        }
+        var text = new TextLines().add("\nWARNINGS\n");
+        warnings.stream().limit(MAX_WARNINGS).forEach(warning -> text.add(screen.paragraph("  ", "      ", warning)));
+        text.addOmittedCount("  ", warnings.size() - MAX_WARNINGS);
+        return text.toString();
+    }
+
+    private String renderNextSteps(List<NextStep> steps) {
+        if (steps.isEmpty()) {
+            return "";
+        }
+        var text = new TextLines().add("\nNEXT\n");
+        for (NextStep step : steps) {
+            text.add(screen.paragraph("  ", "  ", step.text()));
+            if (step.command() != null) {
+                text.add("      " + step.command() + "\n");
+            }
+        }
+        return text.toString();
+    }
+
+    private static String streamPath(Problem problem) {
+        return Messages.plain(problem.account()) + "/" + Messages.plain(problem.stream());
+    }
+
+    private static String nameOrDash(@Nullable Object name) {
+        return name == null ? "-" : Messages.plain(name.toString());
     }
 }

@@ -7,58 +7,79 @@ import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.language.diag.Messages;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
-/** Renders a survival table for a person at a terminal. */
+/** Renders a survival table for a terminal. */
 public final class TextSurvival {
-    private static final int MOST_HARMED = 20;
+    private static final int MAX_AFFECTED_GROUPS = 20;
 
     private TextSurvival() {}
 
-    /**
-     * The whole text.
-     *
-     * @param explained whether to list the groups that each loss harms
-     */
+    // REMOVE: render(table, screen) or renderWithAffectedGroups(table, screen)
     public static String render(SurvivalTable table, boolean explained, Screen screen) {
-        var text = new TextLines();
-        text.line("%s  %s.", Messages.plain(table.cluster()), SurvivalWords.basis(table))
-                .add("\n");
-        String scope = SurvivalWords.scope(table);
-        text.add(scope.isEmpty() ? "" : screen.paragraph("", "", scope) + "\n");
-        var losses = screen.table();
-        List<List<String>> rows = SurvivalWords.losses(table);
-        losses.add(rows.get(0).stream().map(h -> h.toUpperCase(Locale.ROOT)).toArray(String[]::new));
-        rows.stream().skip(1).forEach(r -> losses.add(r.toArray(String[]::new)));
-        text.add(losses.text(""));
-        if (explained) {
-            table.losses().forEach(r -> harmed(r, text, screen));
-        }
-        if (!table.failures().isEmpty()) {
-            var lines = screen.table();
-            table.failures().forEach(f -> lines.add(Messages.count(f.count(), "server"), SurvivalWords.failures(f)));
-            text.add("\nANY\n" + lines.text("  "));
-        }
-        var groups = screen.table().add("GROUP", "MEMBERS", "STOPPED BY THE LOSS OF");
-        SurvivalWords.groups(table).forEach(g -> groups.add(g.toArray(String[]::new)));
-        return screen.lines(text + "\n" + groups.text(""));
+        return explained ? renderWithAffectedGroups(table, screen) : render(table, screen);
     }
 
-    private static void harmed(SurvivalTable.Row row, TextLines text, Screen screen) {
-        LossCase loss = row.effect().loss();
-        List<Group> harmed = row.effect().harmed();
-        text.add("\n").line("LOSS OF %s", SurvivalWords.loss(loss));
-        if (harmed.isEmpty()) {
-            text.line("  Every group survives.");
-            return;
+    public static String render(SurvivalTable table, Screen screen) {
+        return screen.lines(renderLosses(table, screen) + renderLimits(table, screen));
+    }
+
+    /** Like {@link #render(SurvivalTable, Screen)}, but also lists the Raft groups that each loss affects. */
+    public static String renderWithAffectedGroups(SurvivalTable table, Screen screen) {
+        String affectedGroups = table.losses().stream()
+                .map(row -> renderAffectedGroups(row, screen))
+                .collect(Collectors.joining());
+        return screen.lines(renderLosses(table, screen) + affectedGroups + renderLimits(table, screen));
+    }
+
+    private static String renderLosses(SurvivalTable table, Screen screen) {
+        var text = new TextLines();
+        text.line("%s  %s.", Messages.plain(table.cluster()), SurvivalDescriptions.describeInput(table))
+                .add("\n");
+        SurvivalDescriptions.findGatewayCaveat(table)
+                .ifPresent(caveat -> text.add(screen.paragraph("", "", caveat) + "\n"));
+        Columns losses = screen.table();
+        losses.add(SurvivalDescriptions.lossHeader(table).stream()
+                .map(heading -> heading.toUpperCase(Locale.ROOT))
+                .toArray(String[]::new));
+        SurvivalDescriptions.lossRows(table).forEach(row -> losses.add(row.toArray(String[]::new)));
+        return text.add(losses.text("")).toString();
+    }
+
+    /** Renders the effects of losing arbitrary servers, and the losses that stop each group. */
+    private static String renderLimits(SurvivalTable table, Screen screen) {
+        var text = new TextLines();
+        if (!table.failures().isEmpty()) {
+            Columns anyServers = screen.table();
+            for (var failures : table.failures()) {
+                anyServers.add(
+                        Messages.count(failures.count(), "server"), SurvivalDescriptions.describeFailures(failures));
+            }
+            text.add("\nANY\n" + anyServers.text("  "));
         }
-        var lines = screen.table();
-        harmed.stream()
-                .limit(MOST_HARMED)
-                .forEach(g -> lines.add(Messages.plain(SurvivalWords.name(g)), SurvivalWords.harmed(g, loss)));
-        text.add(lines.text("  "));
-        text.more("  ", harmed.size() - MOST_HARMED);
-        if (harmed.stream().anyMatch(g -> g.fate(loss.servers()) == GroupFate.READ_ONLY)) {
+        Columns groups = screen.table().add("GROUP", "MEMBERS", "STOPPED BY THE LOSS OF");
+        SurvivalDescriptions.groupRows(table).forEach(row -> groups.add(row.toArray(String[]::new)));
+        return text.add("\n" + groups.text("")).toString();
+    }
+
+    private static String renderAffectedGroups(SurvivalTable.Row row, Screen screen) {
+        LossCase loss = row.effect().loss();
+        List<Group> affected = row.effect().harmed();
+        var text = new TextLines().add("\n").line("LOSS OF %s", SurvivalDescriptions.describeLoss(loss));
+        if (affected.isEmpty()) {
+            return text.line("  Every group survives.").toString();
+        }
+        Columns table = screen.table();
+        for (Group group : affected.stream().limit(MAX_AFFECTED_GROUPS).toList()) {
+            table.add(
+                    Messages.plain(SurvivalDescriptions.nameOf(group)),
+                    SurvivalDescriptions.describeOutcome(group, loss));
+        }
+        text.add(table.text("  "));
+        text.addOmittedCount("  ", affected.size() - MAX_AFFECTED_GROUPS);
+        if (affected.stream().anyMatch(group -> group.fate(loss.servers()) == GroupFate.READ_ONLY)) {
             text.line("  read-only: a copy that is left still answers direct gets.");
         }
+        return text.toString();
     }
 }

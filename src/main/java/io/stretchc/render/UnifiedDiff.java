@@ -5,18 +5,24 @@ import com.github.difflib.UnifiedDiffUtils;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Renders the difference of two texts as a unified diff, as {@code git} and {@code patch} understand it. */
+/** Renders the difference between two texts as a unified diff that {@code git} and {@code patch} accept. */
 public final class UnifiedDiff {
-    private static final int CONTEXT = 3;
+    private static final int CONTEXT_LINES = 3;
 
     private UnifiedDiff() {}
 
-    /** The diff. An empty name stands for a file that does not exist. */
+    /**
+     * Returns the diff, or an empty string if the texts are equal. An empty name stands for a file that does not exist.
+     */
     public static String of(String nameBefore, String nameAfter, String before, String after) {
-        List<String> a = lines(before);
-        List<String> b = lines(after);
+        List<String> linesBefore = splitLines(before);
+        List<String> linesAfter = splitLines(after);
         List<String> diff = UnifiedDiffUtils.generateUnifiedDiff(
-                name("a/", nameBefore), name("b/", nameAfter), a, DiffUtils.diff(a, b), CONTEXT);
+                headerPath("a/", nameBefore),
+                headerPath("b/", nameAfter),
+                linesBefore,
+                DiffUtils.diff(linesBefore, linesAfter),
+                CONTEXT_LINES);
         if (diff.isEmpty()) {
             return "";
         }
@@ -26,27 +32,27 @@ public final class UnifiedDiff {
         return String.join("\n", text) + "\n";
     }
 
-    /** A name with a space is followed by a tab; otherwise {@code patch} would take the rest for a date. */
-    private static String name(String side, String name) {
+    /**
+     * Returns the path for a header line. A path with a space ends in a tab; otherwise {@code patch} takes the rest for
+     * a date.
+     */
+    private static String headerPath(String prefix, String name) {
         if (name.isEmpty()) {
             return "/dev/null";
         }
         String relative = name.replaceFirst("^/+", "");
-        return side + relative + (relative.contains(" ") ? "\t" : "");
+        return prefix + relative + (relative.contains(" ") ? "\t" : "");
     }
 
-    /**
-     * The lines of a text. Only line feeds end a line: a carriage return is part of its line, and a difference like any
-     * other.
-     */
-    private static List<String> lines(String text) {
+    /** Splits a text at line feeds only. A carriage return is part of its line, so that it shows as a difference. */
+    private static List<String> splitLines(String text) {
         if (text.isEmpty()) {
             return List.of();
         }
-        boolean ended = text.endsWith("\n");
-        String whole = ended ? text.substring(0, text.length() - 1) : text;
-        var lines = new ArrayList<>(List.of(whole.split("\n", -1)));
-        if (!ended) {
+        boolean endsWithLineFeed = text.endsWith("\n");
+        String content = endsWithLineFeed ? text.substring(0, text.length() - 1) : text;
+        var lines = new ArrayList<>(List.of(content.split("\n", -1)));
+        if (!endsWithLineFeed) {
             lines.set(lines.size() - 1, lines.get(lines.size() - 1) + "\n\\ No newline at end of file");
         }
         return lines;

@@ -1,7 +1,6 @@
 package io.stretchc.render;
 
-import static io.stretchc.platform.json.JsonResult.fields;
-
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.Verdict;
@@ -14,106 +13,128 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The findings of a verification.
+ * The results of {@code verify}, and their rendering as text and JSON.
  *
- * @param findings the findings, broken ones first
- * @param accepted the number of broken invariants that the topology accepts; their findings are left out
+ * @param findings the findings, those of violated invariants first
+ * @param accepted the number of violated invariants that the topology accepts; their findings are omitted
  */
 public record VerifyView(String cluster, List<Finding> findings, int accepted) {
-    private static final int MOST = 10;
+    private static final int MAX_LISTED = 10;
 
     public VerifyView {
         findings = findings.stream().sorted().toList();
     }
 
-    /** The findings without those that the topology accepts. */
+    private record Document(
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("broken") long violated,
+            @JsonProperty("unknown") long unknown,
+            @JsonProperty("hold") long satisfied,
+            @JsonProperty("accepted") Optional<Integer> accepted,
+            @JsonProperty("findings") List<FindingJson> findings) {}
+
+    private record FindingJson(
+            @JsonProperty("code") String code,
+            @JsonProperty("title") String title,
+            @JsonProperty("verdict") Verdict verdict,
+            @JsonProperty("subject") String subject,
+            @JsonProperty("evidence") String evidence,
+            @JsonProperty("way_out") Optional<String> remedy) {}
+
+    /** Creates the view without the violations that the topology accepts. Only IV108 can be accepted. */
     public static VerifyView of(ResolvedTopology topology, List<Finding> findings) {
-        boolean accepts = topology.source().accepted().contains(Invariant.IV108.name());
-        List<Finding> kept = findings.stream()
-                .filter(f -> !accepts || f.invariant() != Invariant.IV108 || f.verdict() != Verdict.BROKEN)
+        List<Finding> reported = findings.stream()
+                .filter(finding -> !isAccepted(finding, topology))
                 .toList();
-        return new VerifyView(topology.backbone().name(), kept, kept.size() < findings.size() ? 1 : 0);
+        return new VerifyView(topology.backbone().name(), reported, reported.size() < findings.size() ? 1 : 0);
     }
 
-    /** The number of findings with this verdict. */
+    private static boolean isAccepted(Finding finding, ResolvedTopology topology) {
+        return finding.invariant() == Invariant.IV108
+                && finding.verdict() == Verdict.BROKEN
+                && topology.source().accepted().contains(Invariant.IV108.name());
+    }
+
+    /** Returns the number of findings with this verdict. */
     public long count(Verdict verdict) {
-        return findings.stream().filter(f -> f.verdict() == verdict).count();
+        return findingsWith(verdict).size();
     }
 
-    /** The number of invariants that have a finding with this verdict. */
-    private long invariants(Verdict verdict) {
-        return all(verdict).stream().map(Finding::invariant).distinct().count();
+    private long countInvariants(Verdict verdict) {
+        return findingsWith(verdict).stream().map(Finding::invariant).distinct().count();
     }
 
-    private List<Finding> all(Verdict verdict) {
+    private List<Finding> findingsWith(Verdict verdict) {
         return findings.stream().filter(f -> f.verdict() == verdict).toList();
     }
 
-    /** One JSON document. {@code format} increases when readers have to change. */
     public String json() {
-        return JsonResult.text(
-                "cluster", cluster,
-                "broken", invariants(Verdict.BROKEN),
-                "unknown", invariants(Verdict.UNKNOWN),
-                "hold", invariants(Verdict.HOLDS),
-                "accepted", Optional.of(accepted).filter(a -> a > 0),
-                "findings", findings.stream().map(VerifyView::json).toList());
+        return JsonResult.document(new Document(
+                cluster,
+                countInvariants(Verdict.BROKEN),
+                countInvariants(Verdict.UNKNOWN),
+                countInvariants(Verdict.HOLDS),
+                accepted > 0 ? Optional.of(accepted) : Optional.empty(),
+                findings.stream().map(VerifyView::toJson).toList()));
     }
 
-    private static Map<String, @Nullable Object> json(Finding f) {
-        return fields(
-                "code", f.invariant().name(),
-                "title", f.invariant().title(),
-                "verdict", f.verdict(),
-                "subject", f.subject(),
-                "evidence", f.evidence(),
-                "way_out", f.verdict() == Verdict.BROKEN ? f.invariant().wayOut() : Optional.empty());
+    private static FindingJson toJson(Finding finding) {
+        Invariant invariant = finding.invariant();
+        Optional<String> remedy =
+                finding.verdict() == Verdict.BROKEN ? Optional.of(invariant.wayOut()) : Optional.empty();
+        return new FindingJson(
+                invariant.name(), invariant.title(), finding.verdict(), finding.subject(), finding.evidence(), remedy);
     }
 
-    /** For a person: first what is broken, with evidence and fix, then what is unknown, then what holds. */
+    /** Renders the violated invariants with their evidence and remedy, then the unknown ones, then those that hold. */
     public String text(Screen screen) {
         var text = new TextLines();
         for (Verdict verdict : List.of(Verdict.BROKEN, Verdict.UNKNOWN)) {
-            all(verdict).stream()
-                    .collect(Collectors.groupingBy(Finding::invariant, TreeMap::new, Collectors.toList()))
-                    .forEach((invariant, some) -> group(invariant, verdict, some, text, screen));
+            Map<Invariant, List<Finding>> byInvariant = findingsWith(verdict).stream()
+                    .collect(Collectors.groupingBy(Finding::invariant, TreeMap::new, Collectors.toList()));
+            byInvariant.values().forEach(ofInvariant -> text.add(renderInvariant(ofInvariant, screen)));
         }
-        all(Verdict.HOLDS).forEach(f -> title(f.invariant(), f.verdict(), text, screen));
+        findingsWith(Verdict.HOLDS).forEach(finding -> text.add(renderHeading(finding, screen)));
         text.add("\n");
         text.line(
                 "%s: %s broken, %s unknown, %s hold%s",
                 Messages.plain(cluster),
-                invariants(Verdict.BROKEN),
-                invariants(Verdict.UNKNOWN),
-                invariants(Verdict.HOLDS),
+                countInvariants(Verdict.BROKEN),
+                countInvariants(Verdict.UNKNOWN),
+                countInvariants(Verdict.HOLDS),
                 accepted == 0 ? "" : "; " + accepted + " accepted");
         return screen.lines(text.toString());
     }
 
-    private static void group(
-            Invariant invariant, Verdict verdict, List<Finding> findings, TextLines text, Screen screen) {
-        title(invariant, verdict, text, screen);
-        List<FindingGroup<Finding>> groups = FindingGroup.of(findings, Finding::evidence, f -> invariant);
-        for (FindingGroup<Finding> alike : groups.stream().limit(MOST).toList()) {
-            Finding f = alike.first();
-            text.add(screen.paragraph("    ", "      ", f.subject() + ": " + f.evidence()));
-            text.add(alike.same(screen, "      ", Finding::subject, MOST));
+    /** Renders findings that have the same invariant and the same verdict. */
+    private static String renderInvariant(List<Finding> findings, Screen screen) {
+        Finding first = findings.get(0);
+        var text = new TextLines().add(renderHeading(first, screen));
+        List<FindingGroup<Finding>> groups = FindingGroup.group(findings, Finding::evidence, Finding::invariant);
+        for (FindingGroup<Finding> group : groups.stream().limit(MAX_LISTED).toList()) {
+            text.add(screen.paragraph(
+                    "    ",
+                    "      ",
+                    group.first().subject() + ": " + group.first().evidence()));
+            text.add(group.renderOthers(screen, "      ", Finding::subject, MAX_LISTED));
         }
-        text.more("    ", groups.size() - MOST);
-        text.add(verdict == Verdict.BROKEN ? screen.paragraph("    fix: ", "      ", invariant.wayOut()) : "");
-        text.add("\n");
+        text.addOmittedCount("    ", groups.size() - MAX_LISTED);
+        if (first.verdict() == Verdict.BROKEN) {
+            text.add(screen.paragraph("    fix: ", "      ", first.invariant().wayOut()));
+        }
+        return text.add("\n").toString();
     }
 
-    private static void title(Invariant invariant, Verdict verdict, TextLines text, Screen screen) {
-        int colour = switch (verdict) {
-            case BROKEN -> 31;
-            case UNKNOWN -> 33;
-            case HOLDS -> 32;
+    private static String renderHeading(Finding finding, Screen screen) {
+        Screen.Colour colour = switch (finding.verdict()) {
+            case BROKEN -> Screen.Colour.RED;
+            case UNKNOWN -> Screen.Colour.YELLOW;
+            case HOLDS -> Screen.Colour.GREEN;
         };
-        String word = String.format(Locale.ROOT, "%-7s", JsonResult.word(verdict));
-        text.line("%s %s  %s", screen.painted(colour, word), invariant, invariant.title());
+        String verdict = String.format(Locale.ROOT, "%-7s", JsonResult.word(finding.verdict()));
+        return screen.highlight(colour, verdict) + " " + finding.invariant() + "  "
+                + finding.invariant().title() + "\n";
     }
 }

@@ -15,32 +15,32 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DiagnosticRenderingTest {
     @Test
-    void githubCommandsEscapeWhatWouldEndAProperty() {
-        Diagnostic d = diagnostic(Code.SC101, "to,po:logy%0A\n.yaml", "50% of a,b:c\r\nnext", "Fix: x, y");
+    void githubAnnotationEscapesPropertyDelimiters() {
+        Diagnostic diagnostic = diagnostic(Code.SC101, "to,po:logy%0A\n.yaml", "50% of a,b:c\r\nnext", "Fix: x, y");
 
-        assertThat(GithubDiagnostics.render(view(d)))
+        assertThat(GithubDiagnostics.render(view(diagnostic)))
                 .isEqualTo("::error file=to%2Cpo%3Alogy%250A%0A.yaml,line=2,col=3,endColumn=7,"
                         + "title=SC101%3A A key is unknown::50%25 of a,b:c%0D%0Anext%0AFix: x, y\n");
     }
 
     @ParameterizedTest
     @CsvSource({"SC101, error", "QM101, warning", "PL108, notice"})
-    void githubHasItsOwnWordsForSeverities(Code code, String command) {
+    void githubAnnotationLevelFollowsTheSeverity(Code code, String command) {
         assertThat(GithubDiagnostics.render(view(diagnostic(code, "f", "m", "x"))))
                 .startsWith("::" + command + " ");
     }
 
     @ParameterizedTest
     @CsvSource({"SC101, 31, error", "QM101, 33, warning", "PL108, 36, hint"})
-    void onATerminalTheSeverityIsColouredAndTheColourEnds(Code code, String colour, String word) {
-        String text =
-                new TextDiagnostics(Map.of(), new Screen(0, true)).render(view(diagnostic(code, "f", "m.", "x.")));
+    void severityIsColouredAndResetOnAColourScreen(Code code, String colour, String word) {
+        String text = new TextDiagnostics(Map.of(), new Screen(0, /* colour= */ true))
+                .render(view(diagnostic(code, "f", "m.", "x.")));
 
         assertThat(text).contains("\u001b[1;" + colour + "m" + word + "\u001b[0m " + code);
     }
 
     @Test
-    void elsewhereThereIsNoColour() {
+    void fileOutputContainsNoEscapeSequences() {
         String text = new TextDiagnostics(Map.of("f", List.of("a", "b: \u001b[31mx")), Screen.FILE)
                 .render(view(diagnostic(Code.SC101, "f", "m.", "x.")));
 
@@ -48,7 +48,7 @@ class DiagnosticRenderingTest {
     }
 
     @Test
-    void theLineIsShownWithTheSpanMarked() {
+    void sourceLineIsShownWithCaretsBelowTheSpan() {
         String text = new TextDiagnostics(Map.of("f", List.of("one", "  word: 1")), Screen.FILE)
                 .render(view(diagnostic(Code.SC101, "f", "m.", "x.")));
 
@@ -56,15 +56,16 @@ class DiagnosticRenderingTest {
     }
 
     @Test
-    void aMarkCountsCodePointsLikeTheSpan() {
-        Diagnostic d = new Diagnostic(Code.SC101, Severity.ERROR, "f", new Span(1, 8, 1, 9), "m.", "x.", List.of());
-        String text = new TextDiagnostics(Map.of("f", List.of("a🦊🦊🦊: 🦊b")), Screen.FILE).render(view(d));
+    void caretPositionCountsCodePoints() {
+        Diagnostic diagnostic =
+                new Diagnostic(Code.SC101, Severity.ERROR, "f", new Span(1, 8, 1, 9), "m.", "x.", List.of());
+        String text = new TextDiagnostics(Map.of("f", List.of("a🦊🦊🦊: 🦊b")), Screen.FILE).render(view(diagnostic));
 
         assertThat(text).contains("\n      |        ^\n");
     }
 
     @Test
-    void aLineWithASecretIsNotShown() {
+    void sourceLineWithASecretIsNotShown() {
         String seed = "SUAM" + "A".repeat(54);
         String text = new TextDiagnostics(Map.of("f", List.of("a", "x: " + seed)), Screen.FILE)
                 .render(view(diagnostic(Code.SC101, "f", "m.", "x.")));
@@ -73,7 +74,7 @@ class DiagnosticRenderingTest {
     }
 
     @Test
-    void findingsThatDifferOnlyInNamesAreOne() {
+    void diagnosticsThatDifferOnlyInNamesAreGrouped() {
         var sources = Map.of("f", List.of("a", "  b1: 1", "  b2: 1", "  b3: 1"));
         var findings = new ArrayList<Diagnostic>();
         for (int i = 1; i <= 3; i++) {
@@ -103,7 +104,7 @@ class DiagnosticRenderingTest {
     }
 
     @Test
-    void theSummaryCountsByWeight() {
+    void summaryCountsDiagnosticsBySeverity() {
         var view = new DiagnosticView(
                 List.of(
                         diagnostic(Code.SC101, "f", "m.", "x."),
@@ -115,8 +116,8 @@ class DiagnosticRenderingTest {
         assertThat(view.summary()).isEqualTo("1 error, 2 warnings, 0 hints in 2 files; 1 finding accepted");
     }
 
-    private static DiagnosticView view(Diagnostic d) {
-        return new DiagnosticView(List.of(d), 0, 1);
+    private static DiagnosticView view(Diagnostic diagnostic) {
+        return new DiagnosticView(List.of(diagnostic), 0, 1);
     }
 
     private static Diagnostic diagnostic(Code code, String file, String message, String fix) {

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 
 class DiffRenderingTest {
     /** GitHub refuses longer comments. */
-    private static final int LONGEST_COMMENT = 65_536;
+    private static final int MAX_COMMENT_LENGTH = 65_536;
 
     @Test
-    void jsonIsAsItsSchemaSays() throws IOException {
+    void jsonDiffMatchesItsSchema() throws IOException {
         String after = Topologies.STRETCH
                 .replace("name: us_3,", "name: us_9,")
                 .replace("replicas: 3", "replicas: 1")
@@ -29,41 +29,43 @@ class DiffRenderingTest {
     }
 
     @Test
-    void markdownOfAGreatChangeFitsOneComment() {
-        TopologyDiff diff = Diffs.of(many("old", 1), many("new", 2), null);
+    void markdownOfALargeDiffFitsOneGithubComment() {
+        TopologyDiff diff = Diffs.of(largeTopology("old", 1), largeTopology("new", 2), null);
 
-        assertThat(MarkdownDiff.render(diff, false, "topology.yaml")).hasSizeLessThan(LONGEST_COMMENT);
+        assertThat(MarkdownDiff.render(diff, DiffBaseline.OTHER_TOPOLOGY, "topology.yaml"))
+                .hasSizeLessThan(MAX_COMMENT_LENGTH);
     }
 
     @Test
-    void aClusterThatIsAsDeclaredMatchesItsTopology() {
+    void emptyLiveDiffSaysThatTheClusterMatches() {
         TopologyDiff same = Diffs.of(Topologies.STRETCH, Topologies.STRETCH, null);
 
-        assertThat(TextDiff.render(same, true, Screen.FILE)).isEqualTo("STRETCH  The cluster matches the topology.\n");
-        assertThat(MarkdownDiff.render(same, true, "topology.yaml"))
+        assertThat(TextDiff.render(same, DiffBaseline.LIVE_CLUSTER, Screen.FILE))
+                .isEqualTo("STRETCH  The cluster matches the topology.\n");
+        assertThat(MarkdownDiff.render(same, DiffBaseline.LIVE_CLUSTER, "topology.yaml"))
                 .endsWith("\n\nThe cluster matches the topology.\n");
     }
 
     @Test
-    void aClusterOfWhichServersAreSilentDoesNotMatchItsTopology() {
+    void liveDiffWithAnUnreachableServerDoesNotClaimAMatch() {
         TopologyDiff diff =
                 Diffs.of(Topologies.STRETCH, Topologies.STRETCH, null).without(List.of(new ServerName("us_1")));
 
-        assertThat(TextDiff.render(diff, true, Screen.FILE))
+        assertThat(TextDiff.render(diff, DiffBaseline.LIVE_CLUSTER, Screen.FILE))
                 .contains("Servers: 5 unchanged.", "warning: `us_1` does not answer, and is not compared.")
                 .doesNotContain("matches the topology");
     }
 
     @Test
-    void markdownEscapesOnlyOutsideCode() {
-        assertThat(Markdown.sentence("`orders.>` <b> of `a` > `b`, not ``c`<d``, `e <f>"))
+    void markdownIsEscapedOnlyOutsideCodeSpans() {
+        assertThat(Markdown.escapeSentence("`orders.>` <b> of `a` > `b`, not ``c`<d``, `e <f>"))
                 .isEqualTo("`orders.>` &lt;b&gt; of `a` &gt; `b`, not ``c`<d``, `e &lt;f&gt;");
-        assertThat(Markdown.sentence("`a|b`")).isEqualTo("`a\\|b`");
-        assertThat(Markdown.plain("us_1 __a__ ~b~ <i>")).isEqualTo("us_1 \\_\\_a\\_\\_ \\~b\\~ \\<i\\>");
+        assertThat(Markdown.escapeSentence("`a|b`")).isEqualTo("`a\\|b`");
+        assertThat(Markdown.escapeName("us_1 __a__ ~b~ <i>")).isEqualTo("us_1 \\_\\_a\\_\\_ \\~b\\~ \\<i\\>");
     }
 
-    /** A topology with many servers, each with settings of its own, and many streams. */
-    private static String many(String word, int number) {
+    /** Returns a topology with many streams and many servers, each with its own settings. */
+    private static String largeTopology(String word, int number) {
         var servers = new StringBuilder();
         var streams = new StringBuilder("streams:\n");
         for (int i = 0; i < 60; i++) {

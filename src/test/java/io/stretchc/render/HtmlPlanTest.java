@@ -12,6 +12,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.steps.StepId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,53 +22,56 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The plan as a page: all of it there, nothing from outside, nothing of it read as markup. */
+/** Tests that an HTML plan is complete, loads no other resource, and never treats a name as markup. */
 public class HtmlPlanTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.8", "2.12.15", "2.15.1"})
-    void everyStepWarningAndLossIsThere(String version) {
+    void pageContainsEveryStepAndLoss(String version) {
         Plan plan = LostSite.recover(version);
 
-        String page = page(view(plan));
+        String page = renderPage(view(plan));
 
         plan.steps().forEach(s -> assertThat(page).contains("<code>" + s.id() + "</code> <span"));
         plan.losses().forEach(l -> assertThat(page).contains(l.stream()));
-        assertThat(Pattern.compile("<li class=\"step ").matcher(page).results()).hasSameSizeAs(AlikeSteps.of(plan));
+        assertThat(Pattern.compile("<li class=\"step ").matcher(page).results())
+                .hasSameSizeAs(StepGroup.groupAll(plan));
         assertThat(Pattern.compile("<li class=\"no-return").matcher(page).results())
                 .hasSize(1);
         assertThat(page).doesNotContain("This run");
     }
 
     @Test
-    void oneStepTellsForThoseLikeIt() {
-        assertThat(groups(LostSite.recover("2.10.27")))
+    void repeatedStepsAreShownAsOneGroup() {
+        assertThat(describeGroups(LostSite.recover("2.10.27")))
                 .contains(
                         "8–9 Wait until the stream foo of APP is whole; the same for em2",
                         "10–12 Remove us_1 from the meta group; the same for us_2, us_3");
-        assertThat(groups(PlannedScenario.of("restore", "2.12.15").plan()))
+        assertThat(describeGroups(PlannedScenario.of("restore", "2.12.15").plan()))
                 .contains("9–14 Remove us_1 from the meta group, wait until the stream usr3 of APP is whole,"
                         + " stop the stand-in us_1 for good; the same for us_2");
     }
 
-    private static List<String> groups(Plan plan) {
-        return AlikeSteps.of(plan).stream()
-                .map(g -> g.numbers() + " " + g.title())
+    private static List<String> describeGroups(Plan plan) {
+        return StepGroup.groupAll(plan).stream()
+                .map(g -> g.numberRange() + " " + g.title())
                 .toList();
     }
 
     @Test
-    void aPlanForManyStreamsStaysSmall() {
+    void pageForThousandsOfStreamsStaysSmall() {
         Plan plan = LostSite.recoverMany(2000, "2.10.27");
 
         assertThat(plan.steps()).hasSizeGreaterThan(4000);
-        assertThat(AlikeSteps.of(plan)).hasSizeLessThan(20);
-        assertThat(page(view(plan))).hasSizeLessThan(150_000).contains("s1999", "the time to copy 2.0 TB of streams");
+        assertThat(StepGroup.groupAll(plan)).hasSizeLessThan(20);
+        assertThat(renderPage(view(plan)))
+                .hasSizeLessThan(150_000)
+                .contains("s1999", "the time to copy 2.0 TB of streams");
         assertThat(MarkdownPlan.render(view(plan))).hasSizeLessThan(150_000).contains("s1999");
     }
 
     @Test
-    void nothingComesFromOutsideAndNothingRuns() {
-        String page = page(view(LostSite.recover("2.10.27")));
+    void pageHasNoExternalResourceOrScript() {
+        String page = renderPage(view(LostSite.recover("2.10.27")));
 
         assertThat(page)
                 .doesNotContain("<script")
@@ -81,7 +85,7 @@ public class HtmlPlanTest {
     }
 
     @Test
-    void aHostileNameStaysAName() {
+    void markupInNamesIsEscaped() {
         Plan plan = LostSite.recover("2.10.27");
         String name = "</title><script>alert(1)</script>{{ 7*7 }}{% raw %}\"'&\u202e";
         var hostile = new Plan(
@@ -105,7 +109,7 @@ public class HtmlPlanTest {
                 List.of(name),
                 plan.steps());
 
-        String page = page(view(hostile));
+        String page = renderPage(view(hostile));
 
         assertThat(page)
                 .doesNotContain("<script")
@@ -114,13 +118,13 @@ public class HtmlPlanTest {
     }
 
     @Test
-    void theStatesOfARunAreShown() {
+    void stepStatesOfARunAreShown() {
         Plan plan = LostSite.recover("2.10.27");
         var states = new TreeMap<StepId, StepState>();
         states.put(plan.steps().get(0).id(), StepState.DONE);
         states.put(plan.steps().get(1).id(), StepState.RUNNING);
 
-        String page = page(view(plan).with(states));
+        String page = renderPage(view(plan).with(states));
 
         assertThat(page)
                 .contains("This run: 1 of " + plan.steps().size() + " done")
@@ -133,48 +137,48 @@ public class HtmlPlanTest {
     }
 
     @Test
-    void thePictureSaysWhoIsThereAndWhatBecomesOfThem() {
+    void diagramShowsEachServerBeforeAndAfterThePlan() {
         PlanView view = view(LostSite.recover("2.10.27"));
 
-        assertThat(figures(view))
+        assertThat(describeServers(view))
                 .contains(
-                        "emea_1 all other sites ALIVE ALIVE",
-                        "us_1 us SILENT REMOVED",
-                        "us_1.1 us ABSENT ABSENT",
+                        "emea_1 all other sites RUNNING RUNNING",
+                        "us_1 us UNREACHABLE REMOVED",
+                        "us_1.1 us MUST_NOT_RUN MUST_NOT_RUN",
                         "emea_4 all other sites null STOPPED");
-        assertThat(figures(view.from(LostSite.RICH)))
-                .contains("emea_1 emea ALIVE ALIVE", "us_1 us SILENT REMOVED", "emea_4 emea null STOPPED")
+        assertThat(describeServers(view.from(LostSite.RICH)))
+                .contains("emea_1 emea RUNNING RUNNING", "us_1 us UNREACHABLE REMOVED", "emea_4 emea null STOPPED")
                 .noneMatch(f -> f.startsWith("us_1.1"));
     }
 
     @Test
-    void aStandInStandsBesideTheLostServerOfItsName() {
-        assertThat(figures(view(LostSite.recover("2.12.15")).from(LostSite.RICH)))
-                .contains("us_1 us SILENT SILENT", "us_1 emea null STARTED");
+    void diagramShowsBothALostServerAndItsStandIn() {
+        assertThat(describeServers(view(LostSite.recover("2.12.15")).from(LostSite.RICH)))
+                .contains("us_1 us UNREACHABLE UNREACHABLE", "us_1 emea null STARTED");
     }
 
-    private static List<String> figures(PlanView view) {
-        return new PlanScene(view)
-                .figures().stream()
-                        .map(f -> f.name() + " " + f.place() + " " + f.before() + " " + f.after())
-                        .toList();
+    private static List<String> describeServers(PlanView view) {
+        return ServerOutcomes.of(view).stream()
+                .map(s -> s.name() + " " + s.siteLabel() + " " + s.before() + " " + s.after())
+                .toList();
     }
 
     private static PlanView view(Plan plan) {
         return new PlanView(plan, new PlanCodec().id(plan), "plan.yaml");
     }
 
-    static String page(PlanView view) {
+    static String renderPage(PlanView view) {
         return HtmlPlan.render(view, template("plan"));
     }
 
     public static HtmlTemplate template(String name) {
-        Path from = Path.of("src/main/resources/io/stretchc/render");
+        Path resources = Path.of("src/main/resources/io/stretchc/render");
         try {
             return new HtmlTemplate(
-                    Files.readString(from.resolve(name + ".html.j2")), Files.readString(from.resolve("page.css")));
+                    Files.readString(resources.resolve(name + ".html.j2")),
+                    Files.readString(resources.resolve("page.css")));
         } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
+            throw new UncheckedIOException(e);
         }
     }
 }

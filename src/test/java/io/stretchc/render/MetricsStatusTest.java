@@ -26,12 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The metrics of each state, and the form that Prometheus and the node exporter expect. */
+/** Tests the values of the metrics, and the format that Prometheus and the node exporter expect. */
 final class MetricsStatusTest {
     private static final Pattern SAMPLE =
             Pattern.compile("([a-z_]+)\\{([a-z]+=\"(?:[^\"\\\\\\n]|\\\\[\\\\\"n])*\",?)+} -?\\d+(\\.\\d+)?");
 
-    private static String metrics(World world) {
+    private static String renderMetrics(World world) {
         return MetricsStatus.render(
                 world.status(),
                 Reserve.of(World.TOPOLOGY, world.look()),
@@ -39,7 +39,7 @@ final class MetricsStatusTest {
                 Instant.ofEpochSecond(1_000_000_000));
     }
 
-    private static List<Consumer<World>> nights() {
+    private static List<Consumer<World>> incidents() {
         return List.of(
                 w -> {},
                 w -> w.killed("us_1", "us_2", "us_3").leaderless(),
@@ -48,11 +48,11 @@ final class MetricsStatusTest {
     }
 
     @ParameterizedTest
-    @MethodSource("nights")
-    void eachMetricHasItsTypeAndHelpOnceAndItsSamplesTogether(Consumer<World> night) {
+    @MethodSource("incidents")
+    void eachMetricHasOneHeaderFollowedByItsSamples(Consumer<World> incident) {
         World world = World.healthy();
-        night.accept(world);
-        String text = metrics(world);
+        incident.accept(world);
+        String text = renderMetrics(world);
 
         assertThat(text).endsWith("\n# EOF\n");
         var families = new TreeSet<String>();
@@ -78,10 +78,10 @@ final class MetricsStatusTest {
     }
 
     @Test
-    void aLostSiteShowsInServersMarginsAndStreams() {
+    void siteLossShowsInServerQuorumAndStreamMetrics() {
         World world = World.healthy().killed("us_1", "us_2", "us_3").leaderless();
 
-        assertThat(metrics(world).lines())
+        assertThat(renderMetrics(world).lines())
                 .contains(
                         "stretchc_last_look_timestamp_seconds{cluster=\"STRETCH\"} 1000000000",
                         "stretchc_cluster_state{cluster=\"STRETCH\",state=\"no_meta_quorum\"} 1",
@@ -94,10 +94,13 @@ final class MetricsStatusTest {
                         "stretchc_site_loss_survivable{cluster=\"STRETCH\",site=\"emea\"} 0");
     }
 
-    /** A page is made from the metrics, and the alert rules use metrics, states and problems that exist. */
+    /**
+     * Generates the reference page of the metrics, and checks that the alert rules use only metrics and labels that
+     * exist.
+     */
     @Test
-    void thePageAndTheAlertsNameWhatIsThere() throws IOException {
-        String text = metrics(apart());
+    void referencePageAndAlertRulesMatchTheMetrics() throws IOException {
+        String text = renderMetrics(clusterWithTwoRoutes());
         String alerts = Files.readString(Path.of("src/docs/alerts.yaml"));
 
         var page = new StringBuilder("""
@@ -118,7 +121,7 @@ final class MetricsStatusTest {
                 .forEach(m -> page.append("| `")
                         .append(m.group(1))
                         .append("` | ")
-                        .append(found("(?<=\n" + m.group(1) + "\\{cluster=\"STRETCH\",)[^}]*", text).stream()
+                        .append(findAll("(?<=\n" + m.group(1) + "\\{cluster=\"STRETCH\",)[^}]*", text).stream()
                                 .findFirst()
                                 .map(l -> "`" + l.replaceAll("=\"[^\"]*\"", "").replace(",", "`, `") + "`")
                                 .orElse(""))
@@ -126,14 +129,14 @@ final class MetricsStatusTest {
                         .append(m.group(2))
                         .append(" |\n"));
         new GoldenFile(Path.of("src/docs/reference/metrics.md")).mustHold(page.toString());
-        assertThat(found("\\bstretchc_\\w+", alerts)).isNotEmpty().allMatch(m -> text.contains("\n" + m + "{"));
-        assertThat(found("(?<=state=\"|trouble=~?\"|\\|)\\w+(?=[|\"])", alerts))
+        assertThat(findAll("\\bstretchc_\\w+", alerts)).isNotEmpty().allMatch(m -> text.contains("\n" + m + "{"));
+        assertThat(findAll("(?<=state=\"|trouble=~?\"|\\|)\\w+(?=[|\"])", alerts))
                 .isNotEmpty()
                 .allMatch(v -> text.contains("=\"" + v + "\"}"));
     }
 
-    /** Two routes lead from one site to the other. */
-    private static World apart() {
+    /** Returns a cluster with two routes between its sites. */
+    private static World clusterWithTwoRoutes() {
         World world = World.healthy();
         var trips = List.of(
                 new Trip(new ServerName("emea_1"), Duration.ofMillis(21)),
@@ -145,12 +148,12 @@ final class MetricsStatusTest {
     }
 
     @Test
-    void theFastestRouteTellsHowFarSitesAreApart() {
-        assertThat(metrics(apart()).lines().filter(l -> l.startsWith("stretchc_site_round_trip")))
+    void roundTripTimeBetweenSitesIsThatOfTheFastestRoute() {
+        assertThat(renderMetrics(clusterWithTwoRoutes()).lines().filter(l -> l.startsWith("stretchc_site_round_trip")))
                 .containsExactly("stretchc_site_round_trip_seconds{cluster=\"STRETCH\",site=\"emea\",to=\"us\"} 0.02");
     }
 
-    private static List<String> found(String pattern, String text) {
+    private static List<String> findAll(String pattern, String text) {
         return Pattern.compile(pattern)
                 .matcher(text)
                 .results()
@@ -158,22 +161,22 @@ final class MetricsStatusTest {
                 .toList();
     }
 
-    /** As for `ok-to-stop`: the next loss would stop the stream. */
+    /** As in {@code ok-to-stop}, a lagging replica does not count: the next failure would stop the stream. */
     @Test
-    void aReplicaThatIsBehindIsNoReserve() {
+    void laggingReplicaReducesTheQuorumMargin() {
         World world = World.healthy();
-        assertThat(metrics(world).lines()).contains("stretchc_stream_quorum_margin{cluster=\"STRETCH\"} 1");
+        assertThat(renderMetrics(world).lines()).contains("stretchc_stream_quorum_margin{cluster=\"STRETCH\"} 1");
         world.stream("foo").behind.add("us_1");
 
-        assertThat(metrics(world).lines()).contains("stretchc_stream_quorum_margin{cluster=\"STRETCH\"} 0");
+        assertThat(renderMetrics(world).lines()).contains("stretchc_stream_quorum_margin{cluster=\"STRETCH\"} 0");
     }
 
     @Test
-    void aServerWithoutJetStreamIsLostForItsStreams() {
+    void serverWithJetStreamDisabledReducesTheQuorumMargin() {
         World world = World.healthy();
         world.server("us_1").jetstream = JetStream.DISABLED;
 
-        assertThat(metrics(world).lines())
+        assertThat(renderMetrics(world).lines())
                 .contains(
                         "stretchc_server_jetstream_disabled{cluster=\"STRETCH\",site=\"us\",server=\"us_1\"} 1",
                         "stretchc_stream_quorum_margin{cluster=\"STRETCH\"} 0");

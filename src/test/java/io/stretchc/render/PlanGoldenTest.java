@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plans as people and programs get them: what is done on each release, what is said, and how it is laid out. */
+/** Compares plans with golden files: the steps on each nats-server version, their texts, and each output format. */
 class PlanGoldenTest {
     private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT);
     private static final Path GOLDEN = Path.of("src/test/golden/plan");
 
-    /** The scenarios, with releases of each kind on which their steps may differ. */
-    private static final Map<String, List<String>> RELEASES = Map.ofEntries(
+    /** The scenarios, each with the versions on which its steps may differ. */
+    private static final Map<String, List<String>> VERSIONS_BY_SCENARIO = Map.ofEntries(
             Map.entry(
                     "recover",
                     List.of("2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1")),
@@ -46,32 +46,33 @@ class PlanGoldenTest {
             Map.entry("home", List.of("2.10.27", "2.15.1")));
 
     static List<String> scenarios() {
-        return RELEASES.keySet().stream().sorted().toList();
+        return VERSIONS_BY_SCENARIO.keySet().stream().sorted().toList();
     }
 
-    private static Plan plan(String word, String version) {
-        return PlannedScenario.of(word, version).plan();
+    private static Plan plan(String scenario, String version) {
+        return PlannedScenario.of(scenario, version).plan();
     }
 
     @ParameterizedTest
     @MethodSource("scenarios")
-    void theStepsOnEachRelease(String word) {
-        var releases = new LinkedHashMap<String, List<String>>();
-        for (String version : RELEASES.getOrDefault(word, List.of())) {
-            releases.computeIfAbsent(steps(plan(word, version)), s -> new ArrayList<>())
+    void stepsOnEachVersionMatchTheGoldenFile(String scenario) {
+        var versionsBySteps = new LinkedHashMap<String, List<String>>();
+        for (String version : VERSIONS_BY_SCENARIO.getOrDefault(scenario, List.of())) {
+            versionsBySteps
+                    .computeIfAbsent(describeSteps(plan(scenario, version)), s -> new ArrayList<>())
                     .add(version);
         }
         var text = new StringBuilder();
-        releases.forEach((steps, versions) -> text.append("# nats-server ")
+        versionsBySteps.forEach((steps, versions) -> text.append("# nats-server ")
                 .append(String.join(", ", versions))
                 .append('\n')
                 .append(steps)
                 .append('\n'));
 
-        new GoldenFile(GOLDEN.resolve(word + ".steps")).mustHold(text.toString());
+        new GoldenFile(GOLDEN.resolve(scenario + ".steps")).mustHold(text.toString());
     }
 
-    private static String steps(Plan plan) {
+    private static String describeSteps(Plan plan) {
         var text = new StringBuilder();
         for (Step step : plan.steps()) {
             Map<String, Object> action = storedFields(step.action());
@@ -89,34 +90,35 @@ class PlanGoldenTest {
         return text.toString();
     }
 
-    /** Each sentence once, wherever it stands, but for those that the whole plan below has. */
+    /** Lists each sentence of any plan once, except those that the golden files of the complete plan contain. */
     @Test
-    void theWords() {
-        var words = new TreeSet<String>();
-        RELEASES.forEach((word, versions) -> versions.forEach(v -> collect(tree(plan(word, v)), words)));
+    void sentencesOfAllPlansMatchTheGoldenFile() {
+        var sentences = new TreeSet<String>();
+        VERSIONS_BY_SCENARIO.forEach((scenario, versions) ->
+                versions.forEach(v -> collectSentences(tree(plan(scenario, v)), sentences)));
         var shown = new TreeSet<String>();
-        collect(tree(plan("recover", "2.10.27")), shown);
-        words.removeAll(shown);
+        collectSentences(tree(plan("recover", "2.10.27")), shown);
+        sentences.removeAll(shown);
 
-        new GoldenFile(GOLDEN.resolve("words.txt")).mustHold(String.join("\n", words) + "\n");
+        new GoldenFile(GOLDEN.resolve("words.txt")).mustHold(String.join("\n", sentences) + "\n");
     }
 
     private static Map<String, Object> tree(Plan plan) {
         return storedFields(plan);
     }
 
-    private static void collect(Object tree, Set<String> words) {
+    private static void collectSentences(Object tree, Set<String> sentences) {
         if (tree instanceof Map<?, ?> map) {
-            map.values().forEach(v -> collect(v, words));
+            map.values().forEach(v -> collectSentences(v, sentences));
         } else if (tree instanceof List<?> list) {
-            list.forEach(v -> collect(v, words));
+            list.forEach(v -> collectSentences(v, sentences));
         } else if (tree instanceof String text && text.contains(" ")) {
-            words.add(text);
+            sentences.add(text);
         }
     }
 
     @Test
-    void aWholePlanInEachForm() {
+    void recoveryPlanMatchesTheGoldenFileInEachFormat() {
         Plan plan = plan("recover", "2.10.27");
         PlanView view = new PlanView(plan, new PlanCodec().id(plan), "plan.yaml");
 

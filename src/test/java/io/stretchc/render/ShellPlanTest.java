@@ -28,10 +28,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The runbook run by a real shell, with a {@code nats} that notes how it is called and says what a healthy cluster says. */
+/**
+ * Runs runbooks in a real shell, with a fake {@code nats} CLI that records its calls and replies as a cluster would.
+ */
 class ShellPlanTest {
-    /** {@code UP} answer, of whom {@code LEADER} names itself meta leader, of {@code SIZE} members, and lists {@code OTHERS}. */
-    private static final String NATS = """
+    private static final int EXIT_STOPPED = 5;
+
+    /**
+     * The fake CLI. The servers in {@code UP} are reachable. {@code LEADER} claims to lead a meta group of {@code SIZE} peers,
+     * and lists {@code OTHERS} as its followers.
+     */
+    private static final String FAKE_NATS = """
             #!/bin/sh
             { for word in "$@"; do printf '<%s>' "$word"; done; echo; } >> "$CALLS"
             answer() {
@@ -55,7 +62,8 @@ class ShellPlanTest {
             esac
             """;
 
-    private static final String NOW = """
+    /** A fake {@code date} that advances by ten seconds at each call, so that timeouts expire without waiting. */
+    private static final String FAKE_DATE = """
             #!/bin/sh
             echo . >> "$CALLS.times"
             echo $(($(wc -l < "$CALLS.times") * 10))
@@ -64,7 +72,7 @@ class ShellPlanTest {
     @TempDir
     Path temporary = Path.of("");
 
-    private String nats = NATS;
+    private String nats = FAKE_NATS;
 
     private final Map<String, String> environment = new TreeMap<>(Map.of(
             "UP", "emea_1 emea_2 emea_3",
@@ -85,7 +93,7 @@ class ShellPlanTest {
     @MethodSource("scenarios")
     void everyConditionIsCheckedOrAskedFor(String scenario) throws Exception {
         Plan plan = PlannedScenario.of(scenario, "2.10.27").plan();
-        Path script = script(plan);
+        Path script = writeScript(plan);
         assertThat(new ProcessBuilder("sh", "-n", script.toString()).start().waitFor())
                 .isZero();
 
@@ -106,58 +114,58 @@ class ShellPlanTest {
         environment.put("UP", "emea_1 emea_2 emea_3 us_1 us_2 us_3");
         environment.put("OTHERS", "emea_2 emea_3 us_1 us_2 us_3");
         Plan plan = PlannedScenario.of("upgrade", "2.10.27").plan();
-        only(plan, "upgrade-");
+        markOtherStepsFinished(plan, "upgrade-");
 
-        assertThat(shell(script(plan), "no\n")).isEqualTo(5);
-        assertThat(out()).contains("keep a current majority without").doesNotContain("lame duck");
+        assertThat(runScript(writeScript(plan), "no\n")).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput()).contains("keep a current majority without").doesNotContain("lame duck");
     }
 
     @Test
     void aStreamIsNotMovedWhileItsSurvivingReplicaLacksMessages() throws Exception {
         environment.put("LAST", "4");
 
-        assertThat(follow(LostSite.recover("2.10.27"), "move-APP-foo")).isEqualTo(5);
-        assertThat(out()).contains("holds the stream `foo` up to sequence 5");
-        assertThat(calls()).noneMatch(c -> c.startsWith("<stream><edit>"));
+        assertThat(runSteps(LostSite.recover("2.10.27"), "move-APP-foo")).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput()).contains("holds the stream `foo` up to sequence 5");
+        assertThat(readCalls()).noneMatch(c -> c.startsWith("<stream><edit>"));
     }
 
     @Test
     void theOperatorChecksConsumersOnlyIfThereAreAny() throws Exception {
-        assertThat(follow(LostSite.recover("2.10.27"), "await-APP-foo"))
-                .as(out())
+        assertThat(runSteps(LostSite.recover("2.10.27"), "await-APP-foo"))
+                .as(readOutput())
                 .isZero();
-        assertThat(out()).doesNotContain("nats consumer report");
+        assertThat(readOutput()).doesNotContain("nats consumer report");
 
         environment.put("CONSUMERS", "2");
-        assertThat(follow(LostSite.recover("2.10.27"), "await-APP-foo"))
-                .as(out())
+        assertThat(runSteps(LostSite.recover("2.10.27"), "await-APP-foo"))
+                .as(readOutput())
                 .isZero();
-        assertThat(out()).contains("nats consumer report --context=APP foo");
+        assertThat(readOutput()).contains("nats consumer report --context=APP foo");
     }
 
     @Test
     void aSecondRunResumesAfterTheFinishedSteps() throws Exception {
-        Path script = script(LostSite.recover("2.10.27"));
-        assertThat(shell(script, "done\nno\n")).isEqualTo(5);
+        Path script = writeScript(LostSite.recover("2.10.27"));
+        assertThat(runScript(script, "done\nno\n")).isEqualTo(EXIT_STOPPED);
         assertThat(temporary.resolve("progress")).hasContent("census\nattest-us");
 
-        assertThat(shell(script, "no\n")).isEqualTo(5);
-        assertThat(out()).contains("copy the store directory").doesNotContain("somebody who can see the site");
+        assertThat(runScript(script, "no\n")).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput()).contains("copy the store directory").doesNotContain("somebody who can see the site");
     }
 
-    /** Five messages arrive between two looks. */
+    /** Five messages arrive between two observations. */
     @ParameterizedTest
     @CsvSource({"2, 0", "5, 0", "6, 5"})
-    void aReplicaMayLackWhatJustArrived(int lag, int exit) throws Exception {
-        String busy = NATS.replace(
+    void replicaCountsAsCurrentIfItLacksOnlyNewMessages(int lag, int exit) throws Exception {
+        String busy = FAKE_NATS.replace(
                 "\"current\": true,\\n  \"current\": true\\n  \"last_seq\": %s,\\n' \"$LAST\"",
                 "\"current\": true\\n }\\n \"current\": false,\\n \"lag\": " + lag
                         + "\\n }\\n \"last_seq\": %s,\\n' $(($(wc -l < \"$CALLS\") * 5))");
-        assertThat(busy).isNotEqualTo(NATS);
+        assertThat(busy).isNotEqualTo(FAKE_NATS);
         nats = busy;
 
-        assertThat(follow(LostSite.recover("2.10.27"), "await-APP-foo"))
-                .as(out())
+        assertThat(runSteps(LostSite.recover("2.10.27"), "await-APP-foo"))
+                .as(readOutput())
                 .isEqualTo(exit);
     }
 
@@ -181,14 +189,14 @@ class ShellPlanTest {
                 "!x",
                 "|touch pwned"
             })
-    void aHostileNameIsOneWordAndNothingElse(String name) throws Exception {
+    void streamNameWithShellSyntaxIsPassedAsOneLiteralWord(String name) throws Exception {
         World world = LostSite.of("2.10.27");
         world.with(name, new World.Stream("emea_1", "us_1", "us_2"));
         world.stream(name).leader = null;
         world.stream(name).messages.remove("us_1");
         world.stream(name).messages.remove("us_2");
 
-        String json = ShellText.json(name);
+        String json = ShellText.toServerJson(name);
         environment.put("STREAM", json.substring(1, json.length() - 1));
         Plan plan = plan(world);
         Step move = plan.steps().stream()
@@ -197,17 +205,17 @@ class ShellPlanTest {
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(follow(plan, move.id().text())).as(out()).isZero();
+        assertThat(runSteps(plan, move.id().text())).as(readOutput()).isZero();
 
         String word = name.startsWith("-") ? "<--><" + name + ">" : "<" + name + ">";
-        assertThat(calls())
+        assertThat(readCalls())
                 .contains("<stream><edit><-f><--tag=dc:2><--metadata=stretchc.former_tags=ha:1>"
                         + "<--metadata=stretchc.given_tags=dc:2><--context=APP>" + word);
         assertThat(temporary.resolve("pwned")).doesNotExist();
     }
 
     @Test
-    void aNameWithALineEndIsRefusedBeforeItGetsHere() {
+    void plannerRefusesAStreamNameWithALineBreak() {
         World world = LostSite.of("2.10.27");
         world.with("a\nb", new World.Stream("emea_1", "us_1", "us_2"));
 
@@ -217,116 +225,121 @@ class ShellPlanTest {
     }
 
     @Test
-    void whoDoesNotAnswerDoneStopsIt() throws Exception {
-        Path script = script(LostSite.recover("2.10.27"));
+    void scriptStopsUnlessTheOperatorTypesDone() throws Exception {
+        Path script = writeScript(LostSite.recover("2.10.27"));
 
-        assertThat(shell(script, "no\n")).isEqualTo(5);
+        assertThat(runScript(script, "no\n")).isEqualTo(EXIT_STOPPED);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1"})
-    void whoAnswersIsNotRemoved(String version) throws Exception {
+    void reachableServerIsNotRemoved(String version) throws Exception {
         environment.put("OTHERS", "emea_2 emea_3 us_1 us_2 us_3");
         environment.put("UP", "emea_1 emea_2 emea_3 us_1");
 
-        assertThat(follow(LostSite.recover(version), "remove-us_1")).isEqualTo(5);
-        assertThat(out()).endsWith("stopped: a server answers that must be down before this step: us_1\n");
-        assertThat(calls()).noneMatch(c -> c.contains("peer-remove"));
+        assertThat(runSteps(LostSite.recover(version), "remove-us_1")).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput()).endsWith("stopped: a server answers that must be down before this step: us_1\n");
+        assertThat(readCalls()).noneMatch(c -> c.contains("peer-remove"));
     }
 
     @Test
-    void whoIsSilentIsRemoved() throws Exception {
+    void removalIsRequestedForAnUnreachableServer() throws Exception {
         environment.put("OTHERS", "emea_2 emea_3 us_1 us_2 us_3");
 
-        assertThat(follow(LostSite.recover("2.15.1"), "remove-us_1")).isEqualTo(5);
-        assertThat(out()).contains("stopped: this did not happen within 30 s: Remove us_1 from the meta group.");
-        assertThat(calls()).contains("<server><raft><peer-remove><-f><us_1><--context=admin>");
+        assertThat(runSteps(LostSite.recover("2.15.1"), "remove-us_1")).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput()).contains("stopped: this did not happen within 30 s: Remove us_1 from the meta group.");
+        assertThat(readCalls()).contains("<server><raft><peer-remove><-f><us_1><--context=admin>");
     }
 
-    /** Half of six is no majority: what it says it decides, nobody follows. Nor is it overruled while it is believed. */
+    /**
+     * Three of six peers are no quorum, so the leader cannot commit. Yet no rescue is possible while servers name it.
+     */
     @Test
-    void aLeaderThatLostItsFollowersIsNone() throws Exception {
+    void rescueIsNotRequestedWhileALeaderWithoutQuorumIsStillNamed() throws Exception {
         environment.put("OTHERS", "emea_2 emea_3 us_1 us_2 us_3");
         environment.put("SIZE", "6");
         environment.put("QUORUM", "4");
 
-        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).isEqualTo(5);
-        assertThat(out()).contains("stopped: this did not happen within 60 s: no server names a meta leader.");
-        assertThat(calls()).noneMatch(c -> c.contains("META.RESCUE"));
+        assertThat(runSteps(LostSite.recover("2.15.1"), "rescue")).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput()).contains("stopped: this did not happen within 60 s: no server names a meta leader.");
+        assertThat(readCalls()).noneMatch(c -> c.contains("META.RESCUE"));
     }
 
     @Test
-    void whenNobodyNamesALeaderTheQuorumIsLowered() throws Exception {
+    void rescueIsRequestedWhenNoServerNamesALeader() throws Exception {
         environment.put("LEADER", "");
         environment.put("SIZE", "6");
 
-        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).isEqualTo(5);
-        assertThat(calls().stream().filter(c -> c.contains("META.RESCUE"))).hasSizeGreaterThan(1);
+        assertThat(runSteps(LostSite.recover("2.15.1"), "rescue")).isEqualTo(EXIT_STOPPED);
+        assertThat(readCalls().stream().filter(c -> c.contains("META.RESCUE"))).hasSizeGreaterThan(1);
     }
 
     @Test
-    void withALoweredQuorumItTakesFewerToFollow() throws Exception {
+    void leaderWithALoweredQuorumCompletesTheRescueStep() throws Exception {
         environment.put("SIZE", "6");
         environment.put("QUORUM", "3");
         environment.put("RESCUE", ",\"rescue\":true");
 
-        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).as(out()).isZero();
+        assertThat(runSteps(LostSite.recover("2.15.1"), "rescue"))
+                .as(readOutput())
+                .isZero();
     }
 
     @Test
-    void nothingIsForcedWhenTheLostAreBackAndNobodyLeads() throws Exception {
+    void rescueIsNotRequestedWhenALostServerIsReachable() throws Exception {
         environment.put("LEADER", "");
         environment.put("UP", "emea_1 emea_2 emea_3 us_2");
 
-        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).isEqualTo(5);
-        assertThat(out()).contains("a server answers that must be down before this step");
-        assertThat(calls()).noneMatch(c -> c.contains("META.RESCUE"));
+        assertThat(runSteps(LostSite.recover("2.15.1"), "rescue")).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput()).contains("a server answers that must be down before this step");
+        assertThat(readCalls()).noneMatch(c -> c.contains("META.RESCUE"));
     }
 
     @Test
-    void aCliThatShowsNoQuorumIsToldAsOne() throws Exception {
-        String old = NATS.replace(",\"quorum_needed\":%s%s", "").replace(" \"$QUORUM\" \"$RESCUE\"", "");
-        assertThat(old).isNotEqualTo(NATS);
+    void rescueStopsIfTheNatsCliDoesNotReportTheQuorum() throws Exception {
+        String old = FAKE_NATS.replace(",\"quorum_needed\":%s%s", "").replace(" \"$QUORUM\" \"$RESCUE\"", "");
+        assertThat(old).isNotEqualTo(FAKE_NATS);
         nats = old;
         environment.put("LEADER", "");
 
-        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).isEqualTo(5);
-        assertThat(out()).endsWith("stopped: this nats CLI is too old to show a lowered quorum\n");
+        assertThat(runSteps(LostSite.recover("2.15.1"), "rescue")).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput()).endsWith("stopped: this nats CLI is too old to show a lowered quorum\n");
     }
 
     @Test
-    void whereNobodyAnswersNothingIsDone() throws Exception {
+    void rescueIsNotRequestedWhenNoServerIsReachable() throws Exception {
         environment.put("UP", "");
 
-        assertThat(follow(LostSite.recover("2.15.1"), "rescue")).isEqualTo(5);
-        assertThat(out()).contains("stopped: this did not happen within 60 s: `emea_1`, `emea_2`, `emea_3` answer.");
-        assertThat(calls()).noneMatch(c -> c.contains("META.RESCUE"));
+        assertThat(runSteps(LostSite.recover("2.15.1"), "rescue")).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput())
+                .contains("stopped: this did not happen within 60 s: `emea_1`, `emea_2`, `emea_3` answer.");
+        assertThat(readCalls()).noneMatch(c -> c.contains("META.RESCUE"));
     }
 
-    /** Somebody wrote to a stream that is to come back from its backup. */
+    /** A client has written to the stream that is to be restored from its backup. */
     @Test
-    void whatIsInTheWayOfARestoreIsTold() throws Exception {
+    void restoreStopsIfTheStreamHasMessages() throws Exception {
         environment.put("STREAM", "usr3");
 
-        assertThat(follow(LostSite.recoverFromBackup("2.10.27"), "restore-")).isEqualTo(5);
-        assertThat(out())
+        assertThat(runSteps(LostSite.recoverFromBackup("2.10.27"), "restore-")).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput())
                 .contains(
                         "stopped: before this step, it must hold that no server holds a message of the stream `usr3`.")
                 .endsWith(
                         "delete the stream with `nats stream rm -f --context=APP usr3`, then run this script again\n");
-        assertThat(calls()).noneMatch(c -> c.startsWith("<stream><rm>") || c.startsWith("<stream><restore>"));
+        assertThat(readCalls()).noneMatch(c -> c.startsWith("<stream><rm>") || c.startsWith("<stream><restore>"));
     }
 
     @Test
-    void whatIsBackFromItsBackupIsLeft() throws Exception {
+    void alreadyRestoredStreamIsNotRestoredAgain() throws Exception {
         environment.put("LAST", "44");
         environment.put("STREAM", "usr3");
-        nats = NATS.replace("tag=ha:1", "tag=dc:2");
+        nats = FAKE_NATS.replace("tag=ha:1", "tag=dc:2");
 
-        assertThat(follow(LostSite.recoverFromBackup("2.10.27"), "restore-"))
-                .as(out())
+        assertThat(runSteps(LostSite.recoverFromBackup("2.10.27"), "restore-"))
+                .as(readOutput())
                 .isZero();
-        assertThat(calls()).noneMatch(c -> c.startsWith("<stream><rm>") || c.startsWith("<stream><restore>"));
+        assertThat(readCalls()).noneMatch(c -> c.startsWith("<stream><rm>") || c.startsWith("<stream><restore>"));
     }
 
     private static Plan plan(World world) {
@@ -334,13 +347,13 @@ class ShellPlanTest {
     }
 
     /** Runs the steps whose ids begin like this, with an operator who confirms everything. */
-    private int follow(Plan plan, String idPrefix) throws IOException, InterruptedException {
-        only(plan, idPrefix);
-        return shell(script(plan), "done\n".repeat(30));
+    private int runSteps(Plan plan, String idPrefix) throws IOException, InterruptedException {
+        markOtherStepsFinished(plan, idPrefix);
+        return runScript(writeScript(plan), "done\n".repeat(30));
     }
 
     /** Records all other steps as finished by an earlier run. */
-    private void only(Plan plan, String idPrefix) throws IOException {
+    private void markOtherStepsFinished(Plan plan, String idPrefix) throws IOException {
         List<String> others = LostSite.ids(plan).stream()
                 .filter(id -> !id.startsWith(idPrefix))
                 .toList();
@@ -348,24 +361,24 @@ class ShellPlanTest {
         Files.write(temporary.resolve("progress"), others);
     }
 
-    private List<String> calls() throws IOException {
+    private List<String> readCalls() throws IOException {
         return new ArrayList<>(Files.readAllLines(temporary.resolve("calls")));
     }
 
-    private String out() throws IOException {
+    private String readOutput() throws IOException {
         return Files.exists(temporary.resolve("out")) ? Files.readString(temporary.resolve("out")) : "";
     }
 
-    private Path script(Plan plan) throws IOException {
+    private Path writeScript(Plan plan) throws IOException {
         return Files.writeString(
                 temporary.resolve("plan.sh"),
                 ShellPlan.render(new PlanView(plan, new PlanCodec().id(plan), "plan.yaml")));
     }
 
-    private int shell(Path script, String answers) throws IOException, InterruptedException {
+    private int runScript(Path script, String answers) throws IOException, InterruptedException {
         Path bin = Files.createDirectories(temporary.resolve("bin"));
         for (var tool :
-                Map.of("nats", nats, "date", NOW, "sleep", "#!/bin/sh\n").entrySet()) {
+                Map.of("nats", nats, "date", FAKE_DATE, "sleep", "#!/bin/sh\n").entrySet()) {
             Path file = Files.writeString(bin.resolve(tool.getKey()), tool.getValue());
             assertThat(file.toFile().setExecutable(true)).isTrue();
         }

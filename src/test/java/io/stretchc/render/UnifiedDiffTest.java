@@ -23,21 +23,21 @@ class UnifiedDiffTest {
     }
 
     @Test
-    void aChangeIsShownWithItsNameAndThreeLinesAround() {
+    void changeIsShownWithFileNameAndThreeContextLines() {
         assertThat(UnifiedDiff.of(
                         "out/x.conf", "out/x.conf", "1\n2\n3\n4\n5\n6\n7\n8\n9\n", "1\n2\n3\n4\nfive\n6\n7\n8\n9\n"))
                 .isEqualTo("--- a/out/x.conf\n+++ b/out/x.conf\n@@ -2,7 +2,7 @@\n 2\n 3\n 4\n-5\n+five\n 6\n 7\n 8\n");
     }
 
     @Test
-    void aNewFileComesFromNothingAndAGoneOneGoesThere() {
+    void createdAndDeletedFilesAreComparedWithDevNull() {
         assertThat(UnifiedDiff.of("", "x", "", "1\n2\n"))
                 .isEqualTo("--- /dev/null\n+++ b/x\n@@ -0,0 +1,2 @@\n+1\n+2\n");
         assertThat(UnifiedDiff.of("x", "", "1\n", "")).isEqualTo("--- a/x\n+++ /dev/null\n@@ -1,1 +0,0 @@\n-1\n");
     }
 
     @Test
-    void aMissingNewlineAtTheEndIsSaid() {
+    void missingFinalNewlineIsMarked() {
         assertThat(UnifiedDiff.of("x", "x", "1", "1\n"))
                 .isEqualTo("--- a/x\n+++ b/x\n@@ -1,1 +1,1 @@\n-1\n\\ No newline at end of file\n+1\n");
     }
@@ -48,7 +48,7 @@ class UnifiedDiffTest {
     }
 
     @Test
-    void anAbsoluteNameIsMadeRelative() {
+    void absolutePathIsMadeRelative() {
         assertThat(UnifiedDiff.of("/o/x", "/o/x", "1\n", "2\n")).startsWith("--- a/o/x\n+++ b/o/x\n");
     }
 
@@ -64,25 +64,25 @@ class UnifiedDiffTest {
         "|||,||",
         "--- x|,+++ y|"
     })
-    void patchMakesOneTextOfTheOther(String before, String after) throws Exception {
-        patched(text(before), text(after));
+    void patchAppliesTheDiffOfEdgeCases(String before, String after) throws Exception {
+        assertPatchApplies(decodeLineBreaks(before), decodeLineBreaks(after));
     }
 
     @Test
-    void patchMakesOneTextOfTheOtherWhateverTheyAre() throws Exception {
+    void patchAppliesTheDiffOfRandomTexts() throws Exception {
         for (long seed = 0; seed < 30; seed++) {
             var random = new Random(seed);
-            patched(random(random), random(random));
+            assertPatchApplies(randomText(random), randomText(random));
         }
     }
 
     @Test
-    void patchFindsANameWithSpaces() throws Exception {
+    void patchFindsAFileWhosePathHasSpaces() throws Exception {
         Files.createDirectories(dir.resolve("my out"));
-        patched("my out/x y.conf", "1\n", "2\n");
+        assertPatchApplies("my out/x y.conf", "1\n", "2\n");
     }
 
-    private static String random(Random random) {
+    private static String randomText(Random random) {
         String[] lines = {"a", "b", "", "  }", "+", "-", "@@ -1 +1 @@", "\\ x", "é🦊", "x\r"};
         var text = new StringBuilder();
         int count = random.nextInt(25);
@@ -92,15 +92,15 @@ class UnifiedDiffTest {
         return random.nextInt(3) == 0 ? text.append("end").toString() : text.toString();
     }
 
-    private static String text(String csv) {
+    private static String decodeLineBreaks(String csv) {
         return csv.replace('|', '\n').replace('%', '\r');
     }
 
-    private void patched(String before, String after) throws Exception {
-        patched("x.conf", before, after);
+    private void assertPatchApplies(String before, String after) throws Exception {
+        assertPatchApplies("x.conf", before, after);
     }
 
-    private void patched(String name, String before, String after) throws IOException, InterruptedException {
+    private void assertPatchApplies(String name, String before, String after) throws IOException, InterruptedException {
         Path file = dir.resolve(name);
         Files.writeString(file, before);
         String diff = UnifiedDiff.of(name, name, before, after);
