@@ -91,7 +91,7 @@ public final class JsonStatus {
                 server.metaMember(),
                 server.copies(),
                 server.leads(),
-                server.tagsLacking(),
-                server.tagsBeyond());
+                server.missingTags(),
+                server.extraTags());
     }
 }
