@@ -3,9 +3,12 @@ package io.stretchc.application.plan;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.Resources;
 import io.stretchc.change.diff.TopologyComparison;
+import io.stretchc.change.survival.SiteLossTables;
 import io.stretchc.compiler.compile.ConfigCompiler;
 
-/** The comparison of topologies with the templates and tables of this program. */
+/**
+ * Creates a {@link TopologyComparison} with the packaged templates and reload table, and this process's environment.
+ */
 public final class Comparisons {
     private Comparisons() {}
 
@@ -13,7 +16,7 @@ public final class Comparisons {
         return new TopologyComparison(
                 new ConfigCompiler(Resources.templates()),
                 Resources.reloads(),
-                RecoveryPreviews::survival,
+                SiteLossTables::ofDeclared,
                 console.environment()::get);
     }
 }

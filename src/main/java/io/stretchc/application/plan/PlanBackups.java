@@ -11,111 +11,138 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /**
- * Looks for backups of the streams of which no answering server holds a copy. For each stream it takes the newest backup that is complete and that the running version can restore; it reports those that it skips.
+ * Finds backups of the streams that have no replica on a reachable server. For each stream, it takes the newest backup
+ * that is complete and that the running version can restore. It reports the backups that it skips.
  */
-record PlanBackups(String directory, Console console, List<String> unused) {
-    /** The same input with the backups that were found. */
-    PlanInput into(PlanInput input) throws BackupException {
-        var lost = new TreeMap<StreamId, List<BackupSearch.Found>>();
-        for (BackupSearch.Found f : BackupSearch.below(directory)) {
-            String account = account(f, input);
-            if (!f.fault().isEmpty()) {
-                unused(f.fault());
-            } else if (account.isEmpty()) {
-                unused(
-                        "The backup in "
-                                + Messages.of(f.backup().directory())
-                                + " does not say which account it belongs to; put it into a directory with the name of the account.");
-            } else if (input.snapshot().stream(account, f.stream())
-                    .filter(s -> !s.now().copies().isEmpty())
-                    .isEmpty()) {
-                lost.computeIfAbsent(new StreamId(account, f.stream()), k -> new ArrayList<>())
-                        .add(f);
-            }
-        }
-        var kept = new TreeMap<StreamId, Backup>();
+final class PlanBackups {
+    private static final Comparator<BackupSearch.Found> NEWEST_FIRST = Comparator.comparing(BackupSearch.Found::made)
+            .reversed()
+            .thenComparing(found -> found.backup().directory());
+
+    private final String directory;
+    private final Console console;
+    private final List<String> skipped = new ArrayList<>();
+
+    PlanBackups(String directory, Console console) {
+        this.directory = directory;
+        this.console = console;
+    }
+
+    /** Returns the input with the usable backups, and with the reasons why others were skipped. */
+    PlanInput addTo(PlanInput input) throws BackupException {
         ServerVersion version = input.snapshot().release().orElse(ServerFact.SUPPORTED.since());
-        Comparator<BackupSearch.Found> newest = Comparator.comparing(BackupSearch.Found::made)
-                .reversed()
-                .thenComparing(f -> f.backup().directory());
-        lost.forEach((stream, of) -> of.stream()
-                .sorted(newest)
-                .flatMap(f -> usable(f, version).stream())
-                .findFirst()
-                .ifPresent(backup -> kept.put(stream, backup)));
+        var usable = new TreeMap<StreamId, Backup>();
+        findCandidates(input)
+                .forEach((stream, candidates) -> candidates.stream()
+                        .sorted(NEWEST_FIRST)
+                        .flatMap(found -> checkUsable(found, version).stream())
+                        .findFirst()
+                        .ifPresent(backup -> usable.put(stream, backup)));
         return new PlanInput(
                 input.topology(),
                 input.source(),
                 input.snapshot(),
                 input.fingerprint(),
                 input.technique(),
-                kept,
-                unused);
+                usable,
+                skipped);
     }
 
-    /** Reports a backup that is not used, at once and again in the plan. */
-    private void unused(String why) {
-        console.say("  not used: " + why);
-        unused.add(why);
+    private Map<StreamId, List<BackupSearch.Found>> findCandidates(PlanInput input) throws BackupException {
+        var candidates = new TreeMap<StreamId, List<BackupSearch.Found>>();
+        for (BackupSearch.Found found : BackupSearch.below(directory)) {
+            String account = accountOf(found, input);
+            if (!found.fault().isEmpty()) {
+                skip(found.fault());
+            } else if (account.isEmpty()) {
+                skip("The backup in " + Messages.of(found.backup().directory())
+                        + " does not say which account it belongs to; put it into a directory with the name of the"
+                        + " account.");
+            } else if (!hasReplica(input, account, found.stream())) {
+                candidates
+                        .computeIfAbsent(new StreamId(account, found.stream()), id -> new ArrayList<>())
+                        .add(found);
+            }
+        }
+        return candidates;
     }
 
-    private Optional<Backup> usable(BackupSearch.Found f, ServerVersion version) {
+    private static boolean hasReplica(PlanInput input, String account, String name) {
+        return input.snapshot().stream(account, name)
+                .filter(stream -> !stream.now().copies().isEmpty())
+                .isPresent();
+    }
+
+    /** Reports a backup that is not used, now and again in the plan. */
+    private void skip(String reason) {
+        console.say("  not used: " + reason);
+        skipped.add(reason);
+    }
+
+    private Optional<Backup> checkUsable(BackupSearch.Found found, ServerVersion version) {
         try {
-            StoredBackup.Whole whole = f.backup().check();
-            Optional<String> refusal = whole.refusal(version);
+            StoredBackup.Whole checked = found.backup().check();
+            Optional<String> refusal = checked.refusal(version);
             if (refusal.isPresent()) {
-                unused(refusal.get());
+                skip(refusal.get());
                 return Optional.empty();
             }
-            BackupManifest.State counts = whole.file().counts();
-            long bytes = java.nio.file.Files.size(whole.archive());
-            String taken = whole.manifest()
+            BackupManifest.State counts = checked.file().counts();
+            String takenAt = checked.manifest()
                     .map(BackupManifest::taken)
                     .map(Instant::toString)
                     .orElse("");
             return Optional.of(new Backup(
-                    path(f.backup()),
-                    whole.sha256(),
-                    taken,
-                    bytes,
-                    whole.file().replicas(),
+                    relativePath(found.backup()),
+                    checked.sha256(),
+                    takenAt,
+                    Files.size(checked.archive()),
+                    checked.file().replicas(),
                     counts.messages(),
                     counts.lastSequence()));
         } catch (BackupException e) {
-            unused(e.getMessage());
-        } catch (java.io.IOException e) {
-            unused("The backup in " + Messages.of(f.backup().directory()) + " cannot be read.");
+            skip(e.getMessage());
+        } catch (IOException e) {
+            skip("The backup in " + Messages.of(found.backup().directory()) + " cannot be read.");
         }
         return Optional.empty();
     }
 
-    private String path(StoredBackup backup) {
-        Path below = Path.of(directory).relativize(backup.directory());
-        String path = StreamSupport.stream(below.spliterator(), false)
+    /** Joins the path with slashes, so that the plan is the same on every operating system. */
+    private String relativePath(StoredBackup backup) {
+        Path relative = Path.of(directory).relativize(backup.directory());
+        String path = StreamSupport.stream(relative.spliterator(), false)
                 .map(Path::toString)
                 .collect(Collectors.joining("/"));
         return path.isEmpty() ? "." : path;
     }
 
-    /** The account in its manifest or that of the directory around it, if the topology has it; else the only account that there is. */
-    private static String account(BackupSearch.Found f, PlanInput input) {
-        List<String> known = input.topology().backbone().access().served();
-        if (known.contains(f.account())) {
-            return f.account();
+    /**
+     * Returns the account that the manifest or the enclosing directory names, if the topology or the cluster has it. A
+     * backup that names none belongs to the only account, if there is just one. Otherwise, the result is empty.
+     */
+    private static String accountOf(BackupSearch.Found found, PlanInput input) {
+        String named = found.account();
+        List<String> declared = input.topology().backbone().access().served();
+        if (declared.contains(named)
+                || input.snapshot().streams().stream()
+                        .anyMatch(stream -> stream.account().equals(named))) {
+            return named;
         }
-        boolean seen =
-                input.snapshot().streams().stream().anyMatch(s -> s.account().equals(f.account()));
-        return seen ? f.account() : f.account().isEmpty() && known.size() == 1 ? known.get(0) : "";
+        return named.isEmpty() && declared.size() == 1 ? declared.get(0) : "";
     }
 }

@@ -11,18 +11,17 @@ import io.stretchc.application.session.PlanFile;
 import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.backups.store.BackupException;
+import io.stretchc.change.plan.DrainPlanner;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ShownWord;
-import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.diag.Messages;
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -30,7 +29,6 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.PlanVerifier;
-import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.UnsafePlanException;
 import io.stretchc.release.Technique;
 import io.stretchc.render.PlanView;
@@ -40,288 +38,313 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Observes the cluster, makes a plan, and writes it or says why there is none. */
+/**
+ * Runs {@code stretchc plan}.
+ *
+ * <ol>
+ *   <li>Load the topology, and observe the cluster or read its snapshot.
+ *   <li>Create the plan for the {@link Purpose}.
+ *   <li>Refuse it if servers that it treats as lost can be reached from here.
+ *   <li>Verify it in the simulator. An unsafe plan ends the command with {@link ExitCode#BUG}.
+ *   <li>Write the plan, or print why there is none.
+ * </ol>
+ */
 public final class PlanMaking {
-    private static final String KEPT = "plan.yaml";
+    private static final Logger LOG = LoggerFactory.getLogger(PlanMaking.class);
+    private static final String DEFAULT_FILE = "plan.yaml";
+    private static final String STANDARD_STREAM = "-";
 
     private final Console console;
-    private final PlanRequest options;
+    private final PlanRequest request;
     private final PlanVerifier verifier;
-    private boolean written;
+    private final PlanCodec codec = new PlanCodec();
+    private boolean isFileWritten;
 
-    public PlanMaking(Console console, PlanRequest options) {
-        this(console, options, Simulator::prove);
+    public PlanMaking(Console console, PlanRequest request) {
+        this(console, request, new PlanVerifier());
     }
 
-    public PlanMaking(Console console, PlanRequest options, PlanVerifier.Prover prover) {
+    PlanMaking(Console console, PlanRequest request, PlanVerifier verifier) {
         this.console = console;
-        this.verifier = new PlanVerifier(prover);
-        this.options = options;
+        this.request = request;
+        this.verifier = verifier;
     }
 
-    /** What a plan is to achieve. */
+    /** What the operator wants a plan for. */
     @FunctionalInterface
     public interface Purpose {
-        /** The plan for a cluster in this state. */
-        PlanResult of(LiveTopology topology, PlanInput input);
+        PlanResult plan(LiveTopology topology, PlanInput input);
+
+        /**
+         * Returns whether the operator would take this result to cover the whole topology. If so, they are told of a
+         * version that differs from it, because no change of the configuration upgrades servers.
+         */
+        default boolean coversWholeTopology(PlanResult result) {
+            return false;
+        }
     }
 
-    /** The purpose of a scenario. */
+    /** Returns the goal of planning a scenario that the operator has named. */
     public static Purpose of(Scenario scenario) {
         return (topology, input) -> Planner.plan(input.about(scenario.site()), scenario);
     }
 
+    /** Returns the goal of draining servers and sites before they are stopped. */
+    public static Purpose stop(List<String> names) {
+        return (topology, input) -> DrainPlanner.plan(
+                input, topology.adopting(input.snapshot()).topology().backbone(), names);
+    }
+
     /**
-     * Makes the plan that is due.
+     * Returns the goal of upgrading all servers.
      *
-     * @param answers what no look can show
+     * @param direct whether to skip the intermediate version that the upgrade would otherwise go through
+     */
+    public Purpose upgrade(ServerVersion to, boolean direct) {
+        return (topology, input) -> {
+            // Ends the command if the topology has errors on the new version, on which servers would not start.
+            LiveTopology.loadFor(to, request.file(), console);
+            return Planner.plan(input, new Scenario.Upgrade(to, direct));
+        };
+    }
+
+    /**
+     * Creates the plan that the cluster needs next. Refuses to replace a plan whose application was interrupted.
+     *
+     * @param technique the way to restore a quorum; null for the best one
+     * @param backups the directory with backups of streams that may be lost; null for none
      */
     public ExitCode due(
             ConfigChangePlanner change,
             RecommendationPresenter.Answers answers,
             @Nullable Technique technique,
             @Nullable String backups) {
-        String file = Objects.requireNonNullElse(options.output(), KEPT);
-        try {
-            if (options.snapshot() == null
-                    && answers.equals(RecommendationPresenter.Answers.NONE)
-                    && JournalFile.begun(file)
-                    && !changed(file)) {
-                console.say("refused: The plan " + Messages.of(file) + " was begun, and is not at its end.\n"
-                        + "  To continue it:\n      stretchc apply " + ShownWord.of(file)
-                        + options.connection().typed()
-                        + "\n  To plan anew from what is there now:\n      stretchc plan " + typed()
-                        + " -o new-plan.yaml");
-                return ExitCode.REFUSED;
-            }
-        } catch (IOException | InvalidPathException e) {
-            // a file that cannot be read is no plan that was begun
+        String file = Objects.requireNonNullElse(request.output(), DEFAULT_FILE);
+        if (request.snapshot() == null && answers.equals(RecommendationPresenter.Answers.NONE) && canBeResumed(file)) {
+            console.say("refused: The plan " + Messages.of(file) + " was begun, and is not at its end.\n"
+                    + "  To continue it:\n      stretchc apply " + ShownWord.of(file)
+                    + request.connection().typed()
+                    + "\n  To plan anew from what is there now:\n      stretchc plan " + commandArguments()
+                    + " -o new-plan.yaml");
+            return ExitCode.REFUSED;
         }
-        return make(new RecommendationPresenter(console, verifier, change, answers, typed()), technique, backups);
+        return make(
+                new RecommendationPresenter(console, verifier, change, answers, commandArguments()),
+                technique,
+                backups);
     }
 
-    /** The purpose of relieving servers, which are named or in named sites, before they are stopped. */
-    public static Purpose stop(List<String> names) {
-        return (topology, input) -> {
-            ClusterModel cluster =
-                    topology.adopting(input.snapshot()).topology().backbone();
-            var servers = new ArrayList<ServerName>();
-            for (String name : FailureScope.parts(FailureScope.named(names))) {
-                List<ServerName> here = cluster.named(name);
-                if (here.isEmpty()) {
-                    return new PlanResult.Refused(List.of(new Refusal(
-                            Refusal.Reason.UNKNOWN_SERVER,
-                            "The topology has no server or site " + Messages.of(name) + ".",
-                            "Name servers or sites, joined by commas.")));
-                }
-                servers.addAll(here);
+    /** A plan whose topology was edited since it was begun must not be resumed: it would bring the old one back. */
+    private boolean canBeResumed(String planFile) {
+        try {
+            if (!JournalFile.begun(planFile)) {
+                return false;
             }
-            return Planner.plan(
-                    input, new Scenario.Evacuate(servers.stream().distinct().toList()));
-        };
+            Path savedTopology = JournalFile.topologyOf(planFile);
+            return !Files.isRegularFile(savedTopology)
+                    || request.file().equals(STANDARD_STREAM)
+                    || Files.mismatch(savedTopology, Path.of(request.file())) < 0;
+        } catch (IOException | InvalidPathException e) {
+            return false; // a file that cannot be read is not an interrupted plan
+        }
+    }
+
+    public ExitCode make(Purpose goal) {
+        return make(goal, null, null);
     }
 
     /**
-     * The purpose of giving all servers another release.
+     * Creates the plan for a goal, and writes it.
      *
-     * @param direct whether they skip the release between
+     * @param technique the way to restore a quorum; null for the best one
+     * @param backups the directory with backups of streams that may be lost; null for none
      */
-    public Purpose upgrade(ServerVersion to, boolean direct) {
-        return (topology, input) -> {
-            LiveTopology.loadFor(to, options.file(), console); // its servers would not start with one that has faults
-            return Planner.plan(input, new Scenario.Upgrade(to, direct));
-        };
-    }
-
-    public ExitCode make(Purpose purpose) {
-        return make(purpose, null, null);
-    }
-
-    /**
-     * Makes the plan of a purpose.
-     *
-     * @param technique for a quorum; null for the best one
-     * @param backups directory with backups of streams that may be lost; null for none
-     */
-    public ExitCode make(Purpose purpose, @Nullable Technique technique, @Nullable String backups) {
-        ExitCode code = made(purpose, technique, backups);
-        String file = options.output();
-        if (!written && file != null && !file.equals("-") && new File(file).exists()) {
+    public ExitCode make(Purpose goal, @Nullable Technique technique, @Nullable String backups) {
+        ExitCode code;
+        try {
+            code = planAndReport(goal, technique, backups);
+        } catch (UnsafePlanException bug) {
+            PlannerBugReport.lines(bug).forEach(console::say);
+            code = ExitCode.BUG;
+        } catch (QueryFault | CredentialsException | BackupException e) {
+            code = console.end(ExitCode.of(e), e.getMessage());
+        } catch (IOException e) {
+            throw CommandExitException.unwritten(request.output(), e);
+        }
+        String file = request.output();
+        if (!isFileWritten && file != null && !file.equals(STANDARD_STREAM) && new File(file).exists()) {
             console.say("The file " + Messages.of(file) + " was not written: it still holds the plan of before.");
         }
         return code;
     }
 
-    private ExitCode made(Purpose purpose, @Nullable Technique technique, @Nullable String backups) {
-        Future<SnapshotCodec.Reading.Good> reading =
-                options.snapshot() == null ? null : SnapshotFile.begin(options.snapshot(), console);
-        try {
-            LiveTopology topology = reading == null
-                    ? LiveTopology.load(options.file(), console, options.connection())
-                    : LiveTopology.load(options.file(), console);
-            LostServers lost = reading == null
-                    ? new LostServers(topology, options.connection().logins(console, topology.topology()))
-                    : null;
-            PlanInput input = input(topology, technique, reading);
-            if (backups != null) {
-                input = new PlanBackups(backups, console, new ArrayList<>()).into(input);
-            }
-            console.waits("the plan is made");
-            PlanResult result = purpose.of(topology, input);
-            if (lost != null && result instanceof PlanResult.Planned planned) {
-                Optional<String> alive = lost.refusal(planned.plan(), input.snapshot());
-                if (alive.isPresent()) {
-                    console.say("refused: " + alive.get());
-                    return ExitCode.REFUSED;
-                }
+    private ExitCode planAndReport(Purpose goal, @Nullable Technique technique, @Nullable String backups)
+            throws QueryFault, CredentialsException, BackupException, IOException {
+        boolean isLive = request.snapshot() == null;
+        LiveTopology topology = isLive
+                ? LiveTopology.load(request.file(), console, request.connection())
+                : LiveTopology.load(request.file(), console);
+        LostServers lostServers =
+                isLive ? new LostServers(topology, request.connection().logins(console, topology.topology())) : null;
+        PlanInput input = readInput(topology, technique);
+        if (backups != null) {
+            input = new PlanBackups(backups, console).addTo(input);
+        }
+
+        console.waits("the plan is made");
+        PlanResult result = goal.plan(topology, input);
+        if (result instanceof PlanResult.Planned planned) {
+            LOG.debug(
+                    "Planned `{}` with {} steps",
+                    planned.plan().scenario().word(),
+                    planned.plan().steps().size());
+            Optional<String> stillAlive =
+                    lostServers == null ? Optional.empty() : lostServers.refusal(planned.plan(), input.snapshot());
+            if (stillAlive.isPresent()) {
+                console.say("refused: " + stillAlive.get());
+                return ExitCode.REFUSED;
             }
             console.waits("the plan is proved");
             result = verifier.verify(input, result);
-            return say(
-                    topology,
-                    (purpose instanceof RecommendationPresenter && result instanceof PlanResult.NothingToDo)
-                                    || (purpose instanceof ConfigChangePlanner change
-                                            && change.targets().isEmpty())
-                            ? release(result, topology, input)
-                            : result,
-                    input);
-        } catch (UnsafePlanException bug) {
-            PlannerBugReport.lines(bug).forEach(console::say);
-            return ExitCode.BUG;
-        } catch (QueryFault | CredentialsException | BackupException e) {
-            return console.end(ExitCode.of(e), e.getMessage());
-        } catch (IOException e) {
-            throw CommandExitException.unwritten(options.output(), e);
+        }
+        if (goal.coversWholeTopology(result)) {
+            result = mentionVersionDifference(result, topology, input);
+        }
+
+        if (result instanceof PlanResult.NothingToDo nothing) {
+            return reportNothingToDo(nothing, input);
+        }
+        if (result instanceof PlanResult.Refused refused) {
+            return reportRefusal(refused);
+        }
+        return reportPlan(((PlanResult.Planned) result).plan(), topology);
+    }
+
+    private PlanInput readInput(LiveTopology topology, @Nullable Technique technique)
+            throws QueryFault, CredentialsException {
+        var source = new Plan.Source(withoutDirectory(request.file()), topology.hash());
+        String snapshotFile = request.snapshot();
+        if (snapshotFile != null) {
+            SnapshotCodec.Reading.Good read = Threads.result(SnapshotFile.begin(snapshotFile, console));
+            return new PlanInput(topology.topology(), source, read.snapshot(), read.fingerprint(), technique);
+        }
+        try (var live = new LiveSource(request.connection(), console, topology.topology())) {
+            ClusterSnapshot snapshot = live.look();
+            return new PlanInput(
+                    topology.topology(), source, snapshot, new SnapshotCodec().fingerprint(snapshot), technique);
         }
     }
 
-    /** Returns whether the topology was edited since a plan was begun, which would bring the old one back. */
-    private boolean changed(String plan) throws IOException {
-        Path begun = JournalFile.topologyOf(plan);
-        return Files.isRegularFile(begun)
-                && !options.file().equals("-")
-                && Files.mismatch(begun, Path.of(options.file())) >= 0;
+    /** A plan must not depend on the directory, which differs from machine to machine. */
+    private static String withoutDirectory(String file) {
+        Path name = Path.of(file).getFileName();
+        return name == null ? file : name.toString();
     }
 
-    /** What ends a further command about the same cluster: the topology and the options of the login. */
-    private String typed() {
-        return ShownWord.of(options.file()) + options.connection().typed();
-    }
-
-    /** Says that a change of the topology leaves the release of the servers as it is. */
-    private PlanResult release(PlanResult result, LiveTopology topology, PlanInput input) {
-        Optional<String> upgrade =
-                result instanceof PlanResult.Refused ? Optional.empty() : topology.release(input.snapshot(), typed());
-        if (upgrade.isPresent() && result instanceof PlanResult.NothingToDo) {
-            return new PlanResult.NothingToDo("Only the release differs from the topology. " + upgrade.get());
+    private PlanResult mentionVersionDifference(PlanResult result, LiveTopology topology, PlanInput input) {
+        if (result instanceof PlanResult.Refused) {
+            return result;
         }
-        upgrade.ifPresent(u -> console.say("This plan does not change the release of the servers. " + u));
+        Optional<String> advice = topology.release(input.snapshot(), commandArguments());
+        if (advice.isPresent() && result instanceof PlanResult.NothingToDo) {
+            return new PlanResult.NothingToDo("Only the release differs from the topology. " + advice.get());
+        }
+        advice.ifPresent(text -> console.say("This plan does not change the release of the servers. " + text));
         return result;
     }
 
-    private PlanInput input(
-            LiveTopology topology, @Nullable Technique technique, @Nullable Future<SnapshotCodec.Reading.Good> reading)
-            throws QueryFault, CredentialsException {
-        Plan.Source source = new Plan.Source(name(options.file()), topology.hash());
-        if (reading != null) {
-            SnapshotCodec.Reading.Good read = Threads.result(reading);
-            return new PlanInput(topology.topology(), source, read.snapshot(), read.fingerprint(), technique);
+    /** Writes a plan without steps, so that a pipeline never applies the file of an earlier run. */
+    private ExitCode reportNothingToDo(PlanResult.NothingToDo nothing, PlanInput input) throws IOException {
+        console.say("Nothing to do: " + nothing.why());
+        if (request.output() != null && !request.isAppliedNext()) {
+            write(Plan.empty(input, nothing.why()));
         }
-        try (var live = new LiveSource(options.connection(), console, topology.topology())) {
-            ClusterSnapshot seen = live.look();
-            return new PlanInput(topology.topology(), source, seen, new SnapshotCodec().fingerprint(seen), technique);
-        }
+        return ExitCode.OK;
     }
 
-    private ExitCode say(LiveTopology topology, PlanResult result, PlanInput input) throws IOException {
-        if (result instanceof PlanResult.NothingToDo nothing) {
-            console.say("Nothing to do: " + nothing.why());
-            if (options.output() != null && !options.applied()) {
-                Plan empty = Plan.empty(input, nothing.why());
-                try (PlanSpool text = spool(empty)) {
-                    write(text);
-                }
+    private ExitCode reportRefusal(PlanResult.Refused refused) {
+        for (Refusal reason : refused.reasons()) {
+            LOG.debug("Refused for {}", reason.reason());
+            Refusal refusal = reason.typed(commandArguments());
+            console.say("refused: " + refusal.sentence());
+            if (!refusal.wayOut().isEmpty()) {
+                console.say("  " + refusal.wayOut());
             }
-            return ExitCode.OK;
         }
-        if (result instanceof PlanResult.Refused refused) {
-            for (Refusal r :
-                    refused.reasons().stream().map(r -> r.typed(typed())).toList()) {
-                console.say("refused: " + r.sentence());
-                if (!r.wayOut().isEmpty()) {
-                    console.say("  " + r.wayOut());
-                }
-            }
-            return ExitCode.REFUSED;
-        }
-        Plan plan = ((PlanResult.Planned) result).plan();
-        Path file = output();
-        try (PlanSpool text = spool(plan)) {
+        return ExitCode.REFUSED;
+    }
 
-            if (options.output() == null && console.terminal().out()) {
-                console.print(TextPlan.summary(new PlanView(plan, text.id(), KEPT), console.screen()));
-                console.say("This is a summary, and no file was written. Before you apply it, give the command again"
-                        + " with `-o " + KEPT + "`.");
-                return options.detailed() ? ExitCode.DIFFERENT : ExitCode.OK;
-            }
-            write(text);
-            if (options.applied()) {
-                console.print(TextPlan.summary(new PlanView(plan, text.id(), ""), console.screen()));
-                return ExitCode.DIFFERENT;
-            }
-            console.say("plan with " + plan.steps().size() + " steps, " + Plan.shortId(text.id()));
+    private ExitCode reportPlan(Plan plan, LiveTopology topology) throws IOException {
+        String id = codec.id(plan);
+        ExitCode success = request.detailedExitCode() ? ExitCode.DIFFERENT : ExitCode.OK;
+        if (request.output() == null && console.terminal().out()) {
+            console.print(TextPlan.summary(new PlanView(plan, id, DEFAULT_FILE), console.screen()));
+            console.say("This is a summary, and no file was written. Before you apply it, give the command again"
+                    + " with `-o " + DEFAULT_FILE + "`.");
+            return success;
         }
-        if (topology.lab().isEmpty()) {
+        write(plan);
+        if (request.isAppliedNext()) {
+            console.print(TextPlan.summary(new PlanView(plan, id, ""), console.screen()));
+            return ExitCode.DIFFERENT;
+        }
+        console.say("plan with " + plan.steps().size() + " steps, " + Plan.shortId(id));
+        if (topology.localCluster().isEmpty()) {
             console.say(RequiredCredentials.of(plan, topology.topology().backbone()));
         }
+        Path file = outputFile();
         if (file != null) {
-            console.say("Read it with: stretchc show " + Messages.plain(String.valueOf(options.output())));
-            boolean found = PlanFile.topologies(plan, file.toString()).stream().anyMatch(Files::isRegularFile);
-            if (!found && !options.file().equals("-")) {
-                console.say("To apply it, add the topology: `--topology " + ShownWord.of(options.file()) + "`.");
+            console.say("Read it with: stretchc show " + Messages.plain(String.valueOf(request.output())));
+            boolean findsTopology =
+                    PlanFile.topologies(plan, file.toString()).stream().anyMatch(Files::isRegularFile);
+            if (!findsTopology && !request.file().equals(STANDARD_STREAM)) {
+                console.say("To apply it, add the topology: `--topology " + ShownWord.of(request.file()) + "`.");
             }
         }
-        return options.detailed() ? ExitCode.DIFFERENT : ExitCode.OK;
+        return success;
     }
 
-    private PlanSpool spool(Plan plan) throws IOException {
-        Path file = output();
-        return new PlanSpool(plan, file == null ? null : AtomicFile.beside(file));
-    }
-
-    private void write(PlanSpool text) throws IOException {
-        Path file = output();
+    /** The journal of the previous plan is set aside only when the new plan is complete on disk. */
+    private void write(Plan plan) throws IOException {
+        Path file = outputFile();
         if (file == null) {
-            text.copyTo(console.out());
-        } else {
+            console.out().write(codec.yaml(plan));
+            console.out().flush();
+            return;
+        }
+        Path temporary = AtomicFile.temporary(AtomicFile.beside(file), "plan");
+        try {
+            Files.writeString(temporary, codec.yaml(plan));
             JournalFile.renew(file.toString(), console.err());
-            text.moveTo(file);
-            written = true;
+            AtomicFile.move(temporary, file);
+            isFileWritten = true;
+        } finally {
+            Files.deleteIfExists(temporary);
         }
     }
 
-    /** The file that the plan is written to; empty for standard output. */
-    private @Nullable Path output() throws IOException {
-        if (options.output() == null || options.output().equals("-")) {
+    /** Returns the file to write the plan to; null for standard output. */
+    private @Nullable Path outputFile() throws IOException {
+        String output = request.output();
+        if (output == null || output.equals(STANDARD_STREAM)) {
             return null;
         }
         try {
-            return Path.of(options.output());
+            return Path.of(output);
         } catch (InvalidPathException e) {
             throw new IOException("not a path", e);
         }
     }
 
-    /** The name without its directory, which differs from machine to machine. */
-    private static String name(String file) {
-        Path name = Path.of(file).getFileName();
-        return name == null ? file : name.toString();
+    /** Returns what every suggested command ends with: the topology file and the connection options. */
+    private String commandArguments() {
+        return ShownWord.of(request.file()) + request.connection().typed();
     }
 }

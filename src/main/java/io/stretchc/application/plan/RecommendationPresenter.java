@@ -8,157 +8,205 @@ import io.stretchc.cluster.status.NextStep;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Recommendation;
+import io.stretchc.recovery.plan.Recommendation.LossQuestion;
+import io.stretchc.recovery.plan.Recommendation.Proposal;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.diagnosis.Decision;
 import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The purpose of a plan that nobody has named: what is due. `plan` makes that plan, and `status` names its command.
+ * Presents the decision of the {@link ScenarioSelector}. As the goal of {@code plan} without a scenario, it returns the
+ * recommended plan, and asks the operator what cannot be observed. For {@code status}, it names the same plan as a
+ * command.
  *
- * @param change how the cluster becomes what the topology declares
- * @param typed what ends a further command about the same cluster: the topology and the options of the login
+ * @param change plans the change from the running configuration to the topology
+ * @param commandArguments what every command for this cluster ends with: the topology file and the connection options
  */
 public record RecommendationPresenter(
-        Console console, PlanVerifier verifier, ConfigChangePlanner change, Answers answers, String typed)
+        Console console, PlanVerifier verifier, ConfigChangePlanner change, Answers answers, String commandArguments)
         implements PlanMaking.Purpose {
+    private static final Logger LOG = LoggerFactory.getLogger(RecommendationPresenter.class);
+
     /**
-     * What no look can show.
+     * What the operator has said about unreachable servers and sites.
      *
-     * @param lost servers and sites that are gone for good
-     * @param away servers and sites that will come back with their disks
+     * @param lost those that are permanently lost
+     * @param away those that will return with their disks
      */
     public record Answers(List<String> lost, List<String> away) {
-        /** Nothing but what is seen. */
         public static final Answers NONE = new Answers(List.of(), List.of());
     }
 
     /**
-     * What to do next about a cluster, in words and as commands. While not everything was seen, nothing is due; the status
-     * says how to see it.
+     * Returns the next steps for {@code status}. There are none while the observation is incomplete or two processes
+     * share a name; the status says what to do about those.
      */
-    public static List<NextStep> next(Console console, LiveTopology topology, ClusterSnapshot seen, String typed) {
-        if (!seen.unheard().isEmpty() || !topology.census(seen).doubles().isEmpty()) {
+    public static List<NextStep> next(
+            Console console, LiveTopology topology, ClusterSnapshot snapshot, String commandArguments) {
+        if (!snapshot.unheard().isEmpty()
+                || !topology.census(snapshot).doubles().isEmpty()) {
             return List.of();
         }
-        var input = new PlanInput(
-                topology.topology(),
-                new Plan.Source("", topology.hash()),
-                seen,
-                "", // nobody sees these plans
-                null);
+        // These plans are never shown or written, so they need no file name and no fingerprint.
+        var input = new PlanInput(topology.topology(), new Plan.Source("", topology.hash()), snapshot, "", null);
         Console quiet = console.quiet();
-        var change = new ConfigChangePlanner(quiet, null, List.of(), false);
-        var choice = new RecommendationPresenter(quiet, new PlanVerifier(), change, Answers.NONE, typed);
+        var presenter = new RecommendationPresenter(
+                quiet, new PlanVerifier(), ConfigChangePlanner.withDefaults(quiet), Answers.NONE, commandArguments);
         try {
-            return choice.steps(choice.search(topology, input).find());
+            return presenter.toNextSteps(decide(presenter.selectorFor(topology, input)));
         } catch (UnsafePlanException bug) {
             return List.of(PlannerBugReport.asNextStep(bug));
         } catch (CommandExitException e) {
-            return List.of(); // the topology that a lab ran before has faults by now
+            LOG.debug("No recommendation: the topology last applied to the local cluster is no longer valid");
+            return List.of();
         }
-    }
-
-    private ScenarioSelector search(LiveTopology topology, PlanInput input) {
-        return new ScenarioSelector(
-                input,
-                (scoped, scenario) -> verifier.verify(scoped, Planner.plan(scoped, scenario)),
-                () -> verifier.verify(input, change.of(topology, input)));
     }
 
     @Override
-    public PlanResult of(LiveTopology topology, PlanInput input) {
-        ScenarioSelector search = search(topology, input);
+    public PlanResult plan(LiveTopology topology, PlanInput input) {
+        ScenarioSelector selector = selectorFor(topology, input);
         if (!answers.lost().isEmpty()) {
-            return search.lost(FailureScope.named(answers.lost()));
+            LOG.debug("The operator declared {} permanently lost", answers.lost());
+            return selector.planPermanentLoss(FailureScope.named(answers.lost()));
         }
         if (!answers.away().isEmpty()) {
-            return search.away(FailureScope.named(answers.away()));
+            LOG.debug("The operator expects {} to return", answers.away());
+            return selector.planTemporaryLoss(FailureScope.named(answers.away()));
         }
-        Recommendation due = search.find();
-        if (due instanceof Recommendation.Made made) {
-            console.say(made.why());
-            return new PlanResult.Planned(made.plan());
+        Recommendation recommendation = decide(selector);
+        if (recommendation instanceof Proposal proposal) {
+            console.say(proposal.reason());
+            return new PlanResult.Planned(proposal.plan());
         }
-        return due instanceof Recommendation.Asked asked ? asked(asked) : (PlanResult) due;
+        return recommendation instanceof LossQuestion question ? ask(question) : (PlanResult) recommendation;
     }
 
-    private PlanResult asked(Recommendation.Asked asked) {
+    /** A recommended plan is only the next one, so the whole topology was compared only if there is none. */
+    @Override
+    public boolean coversWholeTopology(PlanResult result) {
+        return result instanceof PlanResult.NothingToDo;
+    }
+
+    private ScenarioSelector selectorFor(LiveTopology topology, PlanInput input) {
+        return new ScenarioSelector(
+                input,
+                (scoped, scenario) -> verifier.verify(scoped, Planner.plan(scoped, scenario)),
+                () -> verifier.verify(input, change.plan(topology, input)));
+    }
+
+    private static Recommendation decide(ScenarioSelector selector) {
+        Decision decision = selector.decide();
+        decision.evidence().forEach(finding -> LOG.debug("Finding: {}", finding.describe()));
+        decision.attempts().forEach(attempt -> LOG.debug("Tried {}", attempt.describe()));
+        LOG.debug("Matched rule {}", decision.rule());
+        return decision.recommendation();
+    }
+
+    /** Asks on a terminal. Without an answer, refuses and names the command for each. */
+    private PlanResult ask(LossQuestion question) {
         if (console.asks()) {
-            String answer = console.ask(question(asked.silent()) + offer(asked)).toLowerCase(Locale.ROOT);
+            String answer =
+                    console.ask(describe(question) + promptFor(question)).toLowerCase(Locale.ROOT);
             if (answer.equals("lost")) {
-                return asked.lost();
+                return question.ifLost();
             }
             if (answer.equals("away")) {
-                return asked.away();
+                return question.ifAway();
             }
         }
-        var ways = new ArrayList<String>();
-        steps(asked).forEach(s -> ways.add(s.text() + (s.command() == null ? "" : "\n      " + s.command())));
-        return new PlanResult.Refused(List.of(new Refusal(Refusal.Reason.SURVIVORS_MISSING, ways.get(0), ways.get(1))));
+        var refusal = new Refusal(
+                Refusal.Reason.SURVIVORS_MISSING, format(stepIfAway(question)), format(stepIfLost(question)));
+        return new PlanResult.Refused(List.of(refusal));
     }
 
-    /** Only what there is a plan for. */
-    private static String offer(Recommendation.Asked asked) {
-        return !(asked.away() instanceof PlanResult.Planned)
-                ? " Type `lost` if it is gone for good. If it comes back with its disks, wait for it, and type nothing: "
-                : asked.lost() instanceof PlanResult.Planned
-                        ? " Type `lost` if it is gone for good, or `away` if it comes back with its disks: "
-                        : " Type `away` if it comes back with its disks: ";
+    private static String format(NextStep step) {
+        return step.command() == null ? step.text() : step.text() + "\n      " + step.command();
     }
 
-    private static String question(SiteName silent) {
-        return Messages.of(silent) + " does not answer, and no look can show whether it comes back.";
-    }
-
-    /** What to do next, in words and as commands. */
-    private List<NextStep> steps(Recommendation due) {
-        if (due instanceof Recommendation.Made made) {
-            return List.of(new NextStep(made.why(), "stretchc plan " + typed + " -o plan.yaml"));
+    /** Offers only the answers that have a plan. */
+    private static String promptFor(LossQuestion question) {
+        if (!(question.ifAway() instanceof PlanResult.Planned)) {
+            return " Type `lost` if it is gone for good. If it comes back with its disks, wait for it, and type nothing: ";
         }
-        if (due instanceof PlanResult.Refused refused) {
+        if (question.ifLost() instanceof PlanResult.Planned) {
+            return " Type `lost` if it is gone for good, or `away` if it comes back with its disks: ";
+        }
+        return " Type `away` if it comes back with its disks: ";
+    }
+
+    private static String describe(LossQuestion question) {
+        return Messages.of(question.unreachable()) + " does not answer, and no look can show whether it comes back.";
+    }
+
+    private List<NextStep> toNextSteps(Recommendation recommendation) {
+        if (recommendation instanceof Proposal proposal) {
+            return List.of(NextStep.run(NextStep.Kind.PLAN, proposal.reason(), planCommand("")));
+        }
+        if (recommendation instanceof LossQuestion question) {
+            return List.of(stepIfAway(question), stepIfLost(question)); // the reversible choice comes first
+        }
+        if (recommendation instanceof PlanResult.Refused refused) {
             return refused.reasons().stream()
-                    .map(r -> r.typed(typed))
-                    .map(r -> new NextStep((r.sentence() + " " + r.wayOut()).strip(), null))
+                    .map(refusal -> manualStep(describe(refusal).strip(), refusal))
                     .toList();
         }
-        if (!(due instanceof Recommendation.Asked asked)) {
-            return List.of();
-        }
-        boolean wait = asked.away() instanceof PlanResult.Planned planned
-                && planned.plan().strategy().technique() == null;
-        return List.of( // what can be undone comes first
-                step(
-                        question(asked.silent()) + " If it comes back with its disks"
-                                + (wait ? ", as after a maintenance, wait until its machines run. Then" : ""),
-                        "--away",
-                        asked.silent(),
-                        asked.away()),
-                step(
-                        "If it is gone for good, with its servers stopped and kept from starting",
-                        "--lost",
-                        asked.silent(),
-                        asked.lost()));
+        return List.of();
     }
 
-    private NextStep step(String when, String option, SiteName silent, PlanResult result) {
+    private NextStep stepIfAway(LossQuestion question) {
+        // A plan that forces no quorum only brings the servers back, which needs their machines.
+        boolean needsMachines = question.ifAway() instanceof PlanResult.Planned planned
+                && planned.plan().strategy().technique() == null;
+        String condition = describe(question) + " If it comes back with its disks"
+                + (needsMachines ? ", as after a maintenance, wait until its machines run. Then" : "");
+        return stepForAnswer(
+                condition, question.ifAway(), NextStep.Kind.PLAN_AWAY, planCommand("--away", question.unreachable()));
+    }
+
+    private NextStep stepIfLost(LossQuestion question) {
+        String condition = "If it is gone for good, with its servers stopped and kept from starting";
+        return stepForAnswer(
+                condition, question.ifLost(), NextStep.Kind.PLAN_LOST, planCommand("--lost", question.unreachable()));
+    }
+
+    private NextStep stepForAnswer(String condition, PlanResult result, NextStep.Kind kind, String command) {
         if (result instanceof PlanResult.Refused refused) {
-            Refusal first = refused.reasons().get(0).typed(typed);
-            return new NextStep(when + ": " + first.sentence() + " " + first.wayOut(), null);
+            Refusal first = refused.reasons().get(0);
+            return manualStep(condition + ": " + describe(first), first);
         }
-        return result instanceof PlanResult.NothingToDo nothing
-                ? new NextStep(when + ": " + nothing.why(), null)
-                : new NextStep(
-                        when + ":",
-                        "stretchc plan " + option + " " + ShownWord.of(silent.text()) + " " + typed + " -o plan.yaml");
+        if (result instanceof PlanResult.NothingToDo nothing) {
+            return NextStep.manual(condition + ": " + nothing.why());
+        }
+        return NextStep.run(kind, condition + ":", command);
+    }
+
+    private String describe(Refusal refusal) {
+        return refusal.sentence() + " " + refusal.typed(commandArguments).wayOut();
+    }
+
+    private static NextStep manualStep(String text, Refusal refusal) {
+        List<ServerName> servers = refusal.serversWithoutStandIn();
+        return servers.isEmpty() ? NextStep.manual(text) : NextStep.declareStandIns(text, servers);
+    }
+
+    private String planCommand(String option, SiteName scope) {
+        return planCommand(option + " " + ShownWord.of(scope.text()) + " ");
+    }
+
+    private String planCommand(String options) {
+        return "stretchc plan " + options + commandArguments + " -o plan.yaml";
     }
 }

@@ -1,3 +1,6 @@
-/** Makes a plan for a live cluster or a snapshot, proves it, and writes it. */
+/**
+ * The input and output around planning: reads topologies, snapshots and backups, calls the planners in {@code
+ * recovery.plan} and {@code change.plan}, and prints or writes their results.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.application.plan;

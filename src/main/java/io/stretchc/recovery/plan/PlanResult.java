@@ -2,14 +2,18 @@ package io.stretchc.recovery.plan;
 
 import java.util.List;
 
-/** The result of planning. */
+/** The result of planning one scenario: a plan, a refusal, or nothing to do. */
 public sealed interface PlanResult extends Recommendation {
-    /** A plan with steps. */
+    /** The planner created a plan. It has not been simulated unless it came from a {@code PlanVerifier}. */
     record Planned(Plan plan) implements PlanResult {}
 
-    /** No plan, for these reasons. */
+    /** No plan is possible. There is at least one reason, and the first is the most important. */
     record Refused(List<Refusal> reasons) implements PlanResult {}
 
-    /** The cluster is already in the state that the scenario leads to; the reason is a sentence. */
+    /**
+     * The cluster is already in the state that the scenario leads to.
+     *
+     * @param why a sentence for the operator that describes this state
+     */
     record NothingToDo(String why) implements PlanResult {}
 }

@@ -2,16 +2,24 @@ package io.stretchc.recovery.plan;
 
 import io.stretchc.language.topology.SiteName;
 
-/** What is due for a cluster, on its way to what the topology declares. Without a plan, that is the result of planning. */
-public sealed interface Recommendation permits Recommendation.Made, Recommendation.Asked, PlanResult {
-    /** A plan; the reason is a sentence. */
-    record Made(String why, Plan plan) implements Recommendation {}
+/**
+ * What to do next to bring a cluster to the state that its topology declares: apply a plan, answer a question, or,
+ * as a plain {@link PlanResult}, nothing or something that no plan can do.
+ */
+public sealed interface Recommendation permits Recommendation.Proposal, Recommendation.LossQuestion, PlanResult {
+    /**
+     * A plan to apply.
+     *
+     * @param reason the sentences that tell the operator why
+     */
+    record Proposal(String reason, Plan plan) implements Recommendation {}
 
     /**
-     * No look can show whether silent servers are gone for good. There is a plan, or a reason why there is none, for each
-     * answer.
+     * Only the operator knows whether unreachable servers are permanently lost. Each answer has a plan, or a refusal.
      *
-     * @param silent the servers and sites that do not answer
+     * @param unreachable the unreachable servers and sites, as the name of a failure scope
+     * @param ifLost the result if they are permanently lost
+     * @param ifAway the result if they will return with their disks
      */
-    record Asked(SiteName silent, PlanResult lost, PlanResult away) implements Recommendation {}
+    record LossQuestion(SiteName unreachable, PlanResult ifLost, PlanResult ifAway) implements Recommendation {}
 }

@@ -107,7 +107,7 @@ class PlanProofTest {
             simulated.add(plan);
             return missEndState(start, plan);
         };
-        var change = new ConfigChangePlanner(console(), null, List.of(), /* restarts= */ false);
+        var change = ConfigChangePlanner.withDefaults(console());
 
         ExitCode code = planMaking(planted).due(change, RecommendationPresenter.Answers.NONE, null, null);
 
@@ -127,9 +127,9 @@ class PlanProofTest {
     }
 
     private PlanMaking planMaking(PlanVerifier.Prover prover) {
-        var request =
-                new PlanRequest(file, snapshot, output, /* detailed= */ false, /* applied= */ false, Connection.NONE);
-        return new PlanMaking(console(), request, prover);
+        var request = new PlanRequest(
+                file, snapshot, output, /* detailedExitCode= */ false, /* isAppliedNext= */ false, Connection.NONE);
+        return new PlanMaking(console(), request, new PlanVerifier(prover));
     }
 
     private Console console() {

@@ -1,7 +1,7 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.Topologies;
-import io.stretchc.application.plan.RecoveryPreviews;
+import io.stretchc.change.survival.SiteLossTables;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -24,11 +24,11 @@ public final class Diffs {
     static TopologyDiff of(ClusterSnapshot seen, String after) {
         ResolvedTopology topology = Topologies.resolve(after);
         return comparison()
-                .of(seen, null, topology, topology.backbone().version(), RecoveryPreviews.survival(topology, seen));
+                .of(seen, null, topology, topology.backbone().version(), SiteLossTables.ofObserved(topology, seen));
     }
 
     static TopologyComparison comparison() {
         return new TopologyComparison(
-                new ConfigCompiler(Topologies.templates()), RELOADS, RecoveryPreviews::survival, variable -> null);
+                new ConfigCompiler(Topologies.templates()), RELOADS, SiteLossTables::ofDeclared, variable -> null);
     }
 }

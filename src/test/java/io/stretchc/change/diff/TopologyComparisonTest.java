@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.Topologies;
-import io.stretchc.application.plan.RecoveryPreviews;
 import io.stretchc.change.survival.AfterLoss;
+import io.stretchc.change.survival.SiteLossTables;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
@@ -289,7 +289,7 @@ class TopologyComparisonTest {
         var comparison = new TopologyComparison(
                 new ConfigCompiler(Topologies.templates()),
                 Diffs.RELOADS,
-                RecoveryPreviews::survival,
+                SiteLossTables::ofDeclared,
                 variable -> "[hunter2");
         ClusterSnapshot snapshot = World.healthy().look();
         ServerConf running = ServerConf.of("us_1.conf", ConfReader.plain().read("us_1.conf", "server_name: us_1"));
@@ -300,7 +300,7 @@ class TopologyComparisonTest {
                 null,
                 World.TOPOLOGY,
                 World.TOPOLOGY.backbone().version(),
-                RecoveryPreviews.survival(World.TOPOLOGY, snapshot));
+                SiteLossTables.ofObserved(World.TOPOLOGY, snapshot));
 
         assertThat(List.of(ofFile, ofSnapshot)).allSatisfy(diff -> {
             assertThat(diff.servers()).isNotEmpty();
@@ -323,7 +323,7 @@ class TopologyComparisonTest {
                 .orElseThrow();
         String one = last.replace("us_3", "us_7").replaceAll("(\\d)2(\\d\\d)", "$13$2");
         var comparison = new TopologyComparison(
-                new ConfigCompiler(Topologies.templates()), Diffs.RELOADS, RecoveryPreviews::survival, v -> "secret");
+                new ConfigCompiler(Topologies.templates()), Diffs.RELOADS, SiteLossTables::ofDeclared, v -> "secret");
 
         assertThat(comparison.servers(
                         reporting(Topologies.STRETCH),
@@ -394,7 +394,7 @@ class TopologyComparisonTest {
                         World.TOPOLOGY,
                         World.TOPOLOGY,
                         World.TOPOLOGY.backbone().version(),
-                        RecoveryPreviews.survival(World.TOPOLOGY, snapshot));
+                        SiteLossTables.ofObserved(World.TOPOLOGY, snapshot));
 
         assertThat(diff.servers())
                 .filteredOn(s -> s.effect() != ServerChange.Effect.NONE)
@@ -417,7 +417,7 @@ class TopologyComparisonTest {
                         World.TOPOLOGY,
                         World.TOPOLOGY,
                         declared,
-                        RecoveryPreviews.survival(World.TOPOLOGY, snapshot));
+                        SiteLossTables.ofObserved(World.TOPOLOGY, snapshot));
 
         assertThat(diff.servers())
                 .filteredOn(s -> s.effect() != ServerChange.Effect.NONE)

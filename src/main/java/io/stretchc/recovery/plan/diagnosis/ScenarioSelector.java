@@ -2,9 +2,9 @@ package io.stretchc.recovery.plan.diagnosis;
 
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -12,376 +12,473 @@ import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
-import io.stretchc.recovery.plan.PlanPreconditions;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Recommendation;
+import io.stretchc.recovery.plan.Recommendation.LossQuestion;
+import io.stretchc.recovery.plan.Recommendation.Proposal;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.Scenario.Upgrade;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import io.stretchc.release.Upgrades;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the plan that is due. It asks the planner for one scenario after another, the most urgent first: quorum, then copies,
- * then servers that come back, then changes. So nobody has to know the name of a scenario.
+ * Selects the scenario that a cluster needs next, from a {@link ClusterDiagnosis} and an ordered decision table. The
+ * most urgent rules come first: quorum, then replicas, then servers that return, then changes.
+ *
+ * <p>The first row whose condition holds and whose action gives an answer decides. An action marked "try" answers only
+ * if the planner creates a plan; if it refuses or has nothing to do, the next row applies. An unsafe plan is not a
+ * refusal: the planner passed to the constructor throws, and the selection ends.
+ *
+ * <pre>
+ * Rule                 Condition                                   Action
+ * -------------------  ------------------------------------------  ----------------------------------------------
+ * STANDALONE_SERVER    a lone server is to join a cluster          the refusal of that change, if there is one
+ * UNMET_PRECONDITION   something rules out every plan              refuse
+ * STALE_STREAM_LEADER  a replica is ahead of its leader            refill
+ * REPLACEMENT_RUNS     the replacement of a dead peer runs         replace
+ * SERVER_UNREACHABLE   peers are down, but no site or meta leader  try fallback
+ * PEERS_UNREACHABLE    peers are down                              ask: lost (replace, recover), or away (bridge,
+ *                                                                  return)?
+ * NO_SHARED_QUORUM     connected clusters are down                 refuse
+ * NO_META_LEADER       no meta leader, although peers are up       refuse
+ * STREAM_LACKS_PEERS   a stream has fewer peers than replicas      try fallback
+ * SERVER_JUST_STARTED  a non-peer started in the last minute       refuse
+ * RECOVERY_UNFINISHED  servers were removed; streams lack quorum   try recover
+ * SERVERS_REMOVED      servers were removed                        restore or readmit
+ * TEMPORARY_FAILOVER   an arbiter runs, or the quorum is lowered   try return
+ * TOPOLOGY_DIFFERS     always                                      try converge
+ * STALE_PEERS          the change is possible                      try purge
+ * MISPLACED            the change is possible, and not blocked by  try home
+ *                      placement, storage or versions
+ * VERSIONS_DIFFER      the change is possible; upgrade pending     try upgrade
+ * SERVERS_ABSENT       servers are absent; NO_PLAN would refuse    try restore or readmit
+ * NO_PLAN              always                                      the result of the upgrade, else of converge
+ * </pre>
  */
 public final class ScenarioSelector {
+    private static final int MAX_STEPS_NAMED = 3;
+    private static final String TOPOLOGY_DIFFERS = "The cluster is not what the topology declares.";
+    private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), /* undo= */ false);
+
+    private record Row(DecisionRule rule, BooleanSupplier condition, Supplier<Optional<Recommendation>> action) {}
+
     private final PlanInput input;
     private final BiFunction<PlanInput, Scenario, PlanResult> planner;
-    private final Supplier<PlanResult> change;
-    private final PlanningContext facts;
+    private final Supplier<PlanResult> changePlanner;
+    private final PlanningContext context;
+    private final ClusterDiagnosis diagnosis;
+
+    private final List<Decision.Attempt> attempts = new ArrayList<>();
+    private final Map<Scenario, PlanResult> results = new HashMap<>();
+    private @Nullable PlanResult changeResult;
 
     /**
-     * Creates a search.
+     * Creates a selector for one snapshot.
      *
-     * @param planner makes the plan of a scenario
-     * @param change makes the plan by which the cluster becomes what the topology declares, while nothing is lost
+     * @param planner plans and verifies a scenario
+     * @param changePlanner plans and verifies the change from the running configuration to the topology; it is called
+     *     at most once, and only if no more urgent rule answers
      */
     public ScenarioSelector(
-            PlanInput input, BiFunction<PlanInput, Scenario, PlanResult> planner, Supplier<PlanResult> change) {
+            PlanInput input, BiFunction<PlanInput, Scenario, PlanResult> planner, Supplier<PlanResult> changePlanner) {
         this.input = input;
         this.planner = planner;
-        this.change = change;
-        facts = new PlanningContext(input.asItRuns(), null);
+        this.changePlanner = changePlanner;
+        this.context = new PlanningContext(input.asItRuns(), null);
+        this.diagnosis = new ClusterDiagnosis(context);
     }
 
-    /** The plan that is due, or what must be known or done first. */
-    public Recommendation find() {
-        List<Refusal> first = PlanPreconditions.refusals(PlanPreconditions.Purpose.ANY, facts);
-        if (facts.snapshot.ungrouped()
-                && first.stream().anyMatch(r -> r.reason() == Reason.OTHER_CLUSTER)
-                && change.get() instanceof PlanResult.Refused refused) {
-            return refused; // a server that runs alone is to become part of a cluster
-        }
-        if (!first.isEmpty()) {
-            return new PlanResult.Refused(first);
-        }
-        if (facts.snapshot.streams().stream().anyMatch(s -> s.ahead().isPresent())) {
-            return of("A copy has messages that the leader of its stream lacks.", new Scenario.Refill());
-        }
-        // without a leader, those that the topology does not have any more are missed as well
-        List<ServerName> undeclared =
-                facts.leader() != null || facts.sharesMetaGroup() ? List.of() : facts.silentMembers();
-        List<ServerName> away = Stream.concat(voters().filter(n -> !facts.runs(n) && member(n)), undeclared.stream())
-                .distinct()
-                .sorted()
-                .toList();
-        if (!away.isEmpty()) {
-            return away(away);
-        }
-        if (facts.sharesMetaGroup() && !facts.quorate()) {
-            return new PlanResult.Refused(List.of(partners()));
-        }
-        if (facts.leader() == null && facts.cluster().hasMetaGroup() && !facts.snapshot.ungrouped()) {
-            return new PlanResult.Refused(List.of(Refusal.of(Reason.NO_LEADER, """
-                    The meta group has no leader, although enough members answer.
-
-                    Look again in 20 s. If it has none then, look at the logs of the servers, and at the links between
-                    them.""")));
-        }
-        if (facts.streams().stream()
-                        .anyMatch(f -> f.stream().now().leader() != null
-                                && f.stream().members().size() < f.replicas())
-                && plan(new Scenario.Fallback(List.of(), false)) instanceof PlanResult.Planned filled) {
-            return new Recommendation.Made(
-                    "Streams lack replicas although other servers have their tags, and no server takes the free places by"
-                            + " itself.",
-                    filled.plan());
-        }
-        List<ServerName> gone = voters().filter(this::givenUp).toList();
-        List<ServerName> young = gone.stream()
-                .filter(n -> !member(n)
-                        && facts.snapshot.server(n).filter(ServerState::young).isPresent())
-                .toList();
-        if (!young.isEmpty()) {
-            return new PlanResult.Refused(List.of(Refusal.of(Reason.MEMBERS_UNCLEAR, """
-                    %s [runs|run] for less than a minute, and the meta group does not count [it|them] yet.
-
-                    If a recovery gave %s up, stop [it|them] now: [it deletes what only its disk holds|they delete what only their
-                    disks hold]. If [it is|they are] new, look again in 20 s.""", young, young)));
-        }
-        int strangers = facts.census.strangers().size();
-        // a renamed server may keep its address, to which the others have routes
-        boolean alike = gone.size() <= strangers
-                && facts.snapshot.meta().size() >= facts.declared().size();
-        boolean renamed = strangers > 0 && (alike || settings().isEmpty());
-        if (!gone.isEmpty() && !renamed) {
-            return back(gone);
-        }
-        Recommendation changed = change();
-        List<ServerName> absent =
-                voters().filter(n -> !facts.runs(n) && !member(n)).toList();
-        // the topology before tells it where the routes do not, as in a lab with other ports
-        return changed instanceof PlanResult.Refused
-                        && !absent.isEmpty()
-                        && !renamed
-                        && back(absent) instanceof Recommendation.Made back
-                ? back
-                : changed;
+    private List<Row> decisionTable() {
+        return List.of(
+                new Row(DecisionRule.STANDALONE_SERVER, diagnosis::isStandaloneServer, this::refusalOfChange),
+                new Row(
+                        DecisionRule.UNMET_PRECONDITION,
+                        () -> !diagnosis.unmetPreconditions().isEmpty(),
+                        () -> Optional.of(new PlanResult.Refused(diagnosis.unmetPreconditions()))),
+                new Row(
+                        DecisionRule.STALE_STREAM_LEADER,
+                        () -> !diagnosis.streamsWithStaleLeader().isEmpty(),
+                        () -> Optional.of(refill())),
+                new Row(
+                        DecisionRule.REPLACEMENT_RUNS,
+                        () -> !diagnosis.replacedPeers().isEmpty(),
+                        () -> Optional.of(finishReplacement())),
+                new Row(DecisionRule.SERVER_UNREACHABLE, this::areOnlySingleServersDown, this::tryMovingReplicasAway),
+                new Row(
+                        DecisionRule.PEERS_UNREACHABLE,
+                        () -> !diagnosis.unreachablePeers().isEmpty(),
+                        () -> Optional.of(askWhetherLost())),
+                new Row(DecisionRule.NO_SHARED_QUORUM, diagnosis::lacksSharedQuorum, () -> refuse(noSharedQuorum())),
+                new Row(DecisionRule.NO_META_LEADER, diagnosis::lacksMetaLeader, () -> refuse(noMetaLeader())),
+                new Row(
+                        DecisionRule.STREAM_LACKS_PEERS,
+                        () -> !diagnosis.streamsLackingPeers().isEmpty(),
+                        this::tryAddingPeers),
+                new Row(
+                        DecisionRule.SERVER_JUST_STARTED,
+                        () -> !diagnosis.justStartedServers().isEmpty(),
+                        () -> refuse(justStarted())),
+                new Row(
+                        DecisionRule.RECOVERY_UNFINISHED,
+                        this::isRecoveryUnfinished,
+                        () -> tryFinishingRecovery(diagnosis.removedServers())),
+                new Row(
+                        DecisionRule.SERVERS_REMOVED,
+                        () -> !diagnosis.removedServers().isEmpty(),
+                        () -> Optional.of(bringBack(diagnosis.removedServers()))),
+                new Row(
+                        DecisionRule.TEMPORARY_FAILOVER,
+                        diagnosis::isTemporaryFailoverActive,
+                        this::tryEndingTemporaryFailover),
+                new Row(DecisionRule.TOPOLOGY_DIFFERS, () -> true, this::tryChange),
+                new Row(
+                        DecisionRule.STALE_PEERS,
+                        this::isChangePossible,
+                        () -> tryPlan(TOPOLOGY_DIFFERS, new Scenario.Purge())),
+                new Row(
+                        DecisionRule.MISPLACED,
+                        this::mayRebalance,
+                        () -> tryPlan(TOPOLOGY_DIFFERS, new Scenario.Home())),
+                new Row(DecisionRule.VERSIONS_DIFFER, this::isUpgradeNext, () -> onlyIfPlanned(upgrade())),
+                new Row(
+                        DecisionRule.SERVERS_ABSENT,
+                        this::mayAbsentServersBeRemoved,
+                        () -> tryFailback(diagnosis.absentServers())),
+                new Row(DecisionRule.NO_PLAN, () -> true, () -> Optional.of(resultWithoutPlan())));
     }
 
-    /** The servers of this cluster answer, and too few of those that vote with them. */
-    private Refusal partners() {
-        List<ServerName> silent = facts.silentMembers();
-        String them = silent.isEmpty()
-                ? "SERVER,SERVER"
-                : ShellWord.of(FailureScope.named(silent).text());
-        int voters = facts.snapshot.voters().size();
-        int size = facts.snapshot.meta().size();
-        return Refusal.of(Reason.SURVIVORS_MISSING, """
-                All servers of this cluster answer. But it shares its meta group with connected clusters, and only %s of all %s
-                members answer. Streams go on; until more members answer, none can be created, changed or moved.
-
-                Start the servers of the other clusters, or repair the gateways. If servers there are gone for good, name all of
-                them: `stretchc plan --lost %s`.""", voters, size, them);
+    /** Applies the decision table. */
+    public Decision decide() {
+        for (Row row : decisionTable()) {
+            if (row.condition().getAsBoolean()) {
+                Optional<Recommendation> answer = row.action().get();
+                if (answer.isPresent()) {
+                    return new Decision(row.rule(), diagnosis.findings(), List.copyOf(attempts), answer.get());
+                }
+            }
+        }
+        throw new IllegalStateException("the last row of the decision table always answers");
     }
 
-    /** The plan for servers and sites that are gone for good. */
-    public PlanResult lost(SiteName who) {
-        PlanResult result = without(who);
-        List<String> renamed =
+    /** Plans for servers and sites that the operator has declared permanently lost. */
+    public PlanResult planPermanentLoss(SiteName scope) {
+        PlanResult result = replaceOrRecover(scope);
+        List<String> outdatedNames =
                 ReplacementResolver.of(input.topology(), input.snapshot()).notes();
-        return result instanceof PlanResult.Refused refused && !renamed.isEmpty()
-                ? new PlanResult.Refused(List.of(new Refusal(
-                        refused.reasons().get(0).reason(),
-                        "The topology does not have the names under which servers ran.",
-                        String.join(" ", renamed) + " Then plan again.")))
-                : result;
-    }
-
-    private PlanResult without(SiteName who) {
-        List<String> parts = FailureScope.parts(who);
-        if (parts.size() == 1
-                && facts.leader() != null
-                && voters().anyMatch(n -> n.text().equals(who.text()))) {
-            PlanResult replaced = plan(new Scenario.Replace(new ServerName(who.text()), null));
-            if (replaced instanceof PlanResult.Planned) {
-                return replaced;
-            }
-        }
-        return plan(new Scenario.Recover(who));
-    }
-
-    /** The plan for servers and sites that will come back with their disks. */
-    public PlanResult away(SiteName who) {
-        return facts.leader() == null ? plan(new Scenario.Bridge(who)) : plan(new Scenario.Return(who));
-    }
-
-    /** Members that do not answer: only a person knows whether they come back. */
-    private Recommendation away(List<ServerName> away) {
-        for (ServerName server : away) {
-            List<ServerName> by = facts.replacements(server);
-            if (!by.isEmpty()) {
-                String why = Messages.text("%s runs as the replacement of `%s`, which is still a member.", by, server);
-                return of(why, new Scenario.Replace(server, null));
-            }
-        }
-        if (facts.leader() != null && sites(away).isEmpty()) {
-            PlanResult elsewhere = plan(new Scenario.Fallback(List.of(), false));
-            if (elsewhere instanceof PlanResult.Planned planned) {
-                return new Recommendation.Made(
-                        "Streams lack the replicas that " + Messages.all(away, " has", " have")
-                                + ", and get them elsewhere. For a short maintenance, just start the server again.",
-                        planned.plan());
-            }
-        }
-        var lost = new TreeSet<>(away);
-        sites(away)
-                .forEach(site -> lost.removeIf(n -> input.joined(site).topology().backbone().voters().stream()
-                        .noneMatch(v -> v.name().equals(n)))); // servers that never joined are not lost
-        lost.addAll(facts.standIns()); // these names were called lost before
-        if (!facts.sharesMetaGroup()) {
-            lost.addAll(facts.silentMembers()); // also those that the topology does not have any more
-        }
-        SiteName who = together(lost);
-        PlanResult gone = lost(who);
-        PlanResult back = away(who);
-        if (!(gone instanceof PlanResult.Refused refused && back instanceof PlanResult.Refused)) {
-            return new Recommendation.Asked(who, gone, back);
-        }
-        // a stand-in that stopped needs no other one: the servers themselves take their places
-        return !facts.standIns().isEmpty()
-                        && !sites(lost).isEmpty()
-                        && back(List.copyOf(lost)) instanceof Recommendation.Made made
-                ? made
-                : refused;
-    }
-
-    /** Servers that were given up come back. */
-    private Recommendation back(List<ServerName> gone) {
-        String why = Messages.text("""
-                %s [was|were] given up. The others go on without [it|them]. This plan is for the moment when the machines are there
-                again. Do not start their old servers before: an old disk may have the last copy of a message.""", gone);
-        if (facts.streams().stream().anyMatch(StreamAssessment::minority)) {
-            String unfinished = Messages.text("""
-                    The recovery without %s has not come to its end: streams still lack a majority.""", gone);
-            Recommendation rest = of(unfinished, new Scenario.Recover(together(gone)));
-            if (rest instanceof Recommendation.Made) {
-                return rest;
-            }
-        }
-        var ways = new ArrayList<Scenario>();
-        List<SiteName> whole = sites(gone);
-        gone.stream().map(facts::siteOf).distinct().map(SiteName::new).forEach(site -> {
-            ways.add(new Scenario.Restore(site));
-            if (whole.contains(site)) {
-                ways.add(new Scenario.Restore(site, true));
-            }
-        });
-        ways.add(new Scenario.Readmit(gone, false));
-        ways.add(new Scenario.Restore(FailureScope.named(gone), true));
-        return of(why, ways.toArray(Scenario[]::new));
-    }
-
-    /** Every server answers, or is new. */
-    private Recommendation change() {
-        boolean evacuated = !facts.snapshot.evacuated(facts.cluster()).isEmpty();
-        String why = evacuated
-                ? "Servers are relieved for a maintenance. When it is over, everything comes back: "
-                : "The cluster is not what the topology declares. To be done: ";
-        if (facts.rescued() || (!facts.runningGuests().isEmpty() && !evacuated)) {
-            Recommendation back = of(
-                    "Reserves still run, and every site answers.",
-                    input.topology().source().sites().stream()
-                            .map(Site::name)
-                            .filter(s -> facts.runningGuests().stream()
-                                    .noneMatch(g -> facts.siteOf(g).equals(s.text())))
-                            .map(Scenario.Return::new)
-                            .toArray(Scenario[]::new));
-            if (back instanceof Recommendation.Made) {
-                return back;
-            }
-        }
-        PlanResult result = change.get();
-        if (result instanceof PlanResult.Planned planned) {
-            return new Recommendation.Made(why + steps(planned.plan()) + ".", planned.plan());
-        }
-        if (isRefusedFor(result, Set.of(Reason.CHANGE))) {
-            return result; // no other plan makes that change possible
-        }
-        String differs = "The cluster is not what the topology declares.";
-        Recommendation other = isRefusedFor(result, Set.of(Reason.NOWHERE_TO_GO, Reason.NO_ROOM, Reason.VERSIONS))
-                ? of(differs, new Scenario.Purge()) // a plan that only moves leaders would hide the refusal
-                : of(differs, new Scenario.Purge(), new Scenario.Home());
-        if (other instanceof Recommendation.Made) {
-            return other;
-        }
-        Optional<ServerVersion> release = release();
-        if (release.isPresent()) {
-            return of("Not all servers run nats-server " + release.get() + ".", new Upgrade(release.get(), false));
+        if (result instanceof PlanResult.Refused refused && !outdatedNames.isEmpty()) {
+            return new PlanResult.Refused(List.of(new Refusal(
+                    refused.reasons().get(0).reason(),
+                    "The topology does not have the names under which servers ran.",
+                    String.join(" ", outdatedNames) + " Then plan again.")));
         }
         return result;
     }
 
-    private static boolean isRefusedFor(PlanResult result, Set<Reason> reasons) {
-        return result instanceof PlanResult.Refused refused
+    /** Plans for servers and sites that the operator expects to return with their disks. */
+    public PlanResult planTemporaryLoss(SiteName scope) {
+        return plan(diagnosis.hasMetaLeader() ? new Scenario.Return(scope) : new Scenario.Bridge(scope));
+    }
+
+    private PlanResult replaceOrRecover(SiteName scope) {
+        boolean isOneServer = context.declaredVoters().stream()
+                .anyMatch(server -> server.text().equals(scope.text()));
+        if (isOneServer && diagnosis.hasMetaLeader()) {
+            PlanResult replacement = plan(new Scenario.Replace(new ServerName(scope.text()), null));
+            if (replacement instanceof PlanResult.Planned) {
+                return replacement;
+            }
+        }
+        return plan(new Scenario.Recover(scope));
+    }
+
+    // Conditions that need more than one query of the diagnosis.
+
+    private boolean areOnlySingleServersDown() {
+        return !diagnosis.unreachablePeers().isEmpty()
+                && diagnosis.hasMetaLeader()
+                && diagnosis.unreachableSites().isEmpty();
+    }
+
+    private boolean isRecoveryUnfinished() {
+        return !diagnosis.removedServers().isEmpty()
+                && !diagnosis.streamsWithoutQuorum().isEmpty();
+    }
+
+    /** If a running cluster cannot take the change at all, no other plan makes it possible. */
+    private boolean isChangePossible() {
+        return !isChangeRefusedFor(Set.of(Reason.CHANGE));
+    }
+
+    /** A plan that only moves leaders would hide these refusals of the change. */
+    private boolean mayRebalance() {
+        return isChangePossible() && !isChangeRefusedFor(Set.of(Reason.NOWHERE_TO_GO, Reason.NO_ROOM, Reason.VERSIONS));
+    }
+
+    private boolean isUpgradeNext() {
+        return isChangePossible() && diagnosis.pendingUpgrade().isPresent();
+    }
+
+    /**
+     * Servers that seemed new may have been removed after all: the routes do not show that where ports differ from the
+     * topology, as in a lab. The change planner knows the previous topology, and then refuses to add them.
+     */
+    private boolean mayAbsentServersBeRemoved() {
+        return !diagnosis.absentServers().isEmpty() && resultWithoutPlan() instanceof PlanResult.Refused;
+    }
+
+    private boolean isChangeRefusedFor(Set<Reason> reasons) {
+        return planChange() instanceof PlanResult.Refused refused
                 && refused.reasons().stream().map(Refusal::reason).anyMatch(reasons::contains);
     }
 
-    /** The steps that change something, by their names. */
-    private static String steps(Plan plan) {
-        List<StepId> all = plan.steps().stream()
-                .filter(s -> !s.action().is(WAITS))
+    // Actions, in the order of the table.
+
+    private Optional<Recommendation> refusalOfChange() {
+        return planChange() instanceof PlanResult.Refused refused ? Optional.of(refused) : Optional.empty();
+    }
+
+    private Recommendation refill() {
+        return propose("A copy has messages that the leader of its stream lacks.", new Scenario.Refill());
+    }
+
+    private Recommendation finishReplacement() {
+        ServerName server = diagnosis.replacedPeers().get(0);
+        String reason = Messages.text(
+                "%s runs as the replacement of `%s`, which is still a member.",
+                context.reachableReplacements(server), server);
+        return propose(reason, new Scenario.Replace(server, null));
+    }
+
+    private Optional<Recommendation> tryMovingReplicasAway() {
+        String reason = "Streams lack the replicas that " + Messages.all(diagnosis.unreachablePeers(), " has", " have")
+                + ", and get them elsewhere. For a short maintenance, just start the server again.";
+        return tryPlan(reason, FALLBACK);
+    }
+
+    private Recommendation askWhetherLost() {
+        SortedSet<ServerName> lost = findPossiblyLostServers();
+        SiteName scope = scopeOf(lost);
+        PlanResult ifLost = planPermanentLoss(scope);
+        PlanResult ifAway = planTemporaryLoss(scope);
+        if (!(ifLost instanceof PlanResult.Refused && ifAway instanceof PlanResult.Refused)) {
+            return new LossQuestion(scope, ifLost, ifAway);
+        }
+        // If one of a site's stand-ins has stopped, the site's own servers can take their places.
+        if (!context.runningStandIns().isEmpty()
+                && !diagnosis.sitesCoveredBy(lost).isEmpty()) {
+            return tryFailback(List.copyOf(lost)).orElse(ifLost);
+        }
+        return ifLost;
+    }
+
+    private SortedSet<ServerName> findPossiblyLostServers() {
+        var lost = new TreeSet<>(diagnosis.unreachablePeers());
+        for (SiteName site : diagnosis.unreachableSites()) {
+            // Declared servers that never joined are not lost.
+            lost.retainAll(
+                    ServerModel.names(input.joined(site).topology().backbone().voters()));
+        }
+        lost.addAll(context.runningStandIns()); // these names were declared lost before
+        if (!context.sharesMetaGroup()) {
+            lost.addAll(context.unreachableMembersOutsideSite()); // including peers that are no longer declared
+        }
+        return lost;
+    }
+
+    private Refusal noSharedQuorum() {
+        List<ServerName> unreachable = context.unreachableMembersOutsideSite();
+        String names = unreachable.isEmpty()
+                ? "SERVER,SERVER"
+                : ShellWord.of(FailureScope.named(unreachable).text());
+        int voters = context.snapshot().voters().size();
+        int size = context.snapshot().meta().size();
+        return Refusal.of(Reason.SURVIVORS_MISSING, """
+                All servers of this cluster answer. But it shares its meta group with connected clusters, and only %s of
+                all %s members answer. Streams go on; until more members answer, none can be created, changed or moved.
+
+                Start the servers of the other clusters, or repair the gateways. If servers there are gone for good,
+                name all of them: `stretchc plan --lost %s`.""", voters, size, names);
+    }
+
+    private static Refusal noMetaLeader() {
+        return Refusal.of(Reason.NO_LEADER, """
+                The meta group has no leader, although enough members answer.
+
+                Look again in 20 s. If it has none then, look at the logs of the servers, and at the links between
+                them.""");
+    }
+
+    private Optional<Recommendation> tryAddingPeers() {
+        String reason = "Streams lack replicas although other servers have their tags, and no server takes the free"
+                + " places by itself.";
+        return tryPlan(reason, FALLBACK);
+    }
+
+    private Refusal justStarted() {
+        List<ServerName> servers = diagnosis.justStartedServers();
+        return Refusal.of(Reason.MEMBERS_UNCLEAR, """
+                %s [runs|run] for less than a minute, and the meta group does not count [it|them] yet.
+
+                If a recovery gave %s up, stop [it|them] now: [it deletes what only its disk holds|they delete what only
+                their disks hold]. If [it is|they are] new, look again in 20 s.""", servers, servers);
+    }
+
+    private Optional<Recommendation> tryFinishingRecovery(List<ServerName> removed) {
+        String reason = Messages.text("""
+                The recovery without %s has not come to its end: streams still lack a majority.""", removed);
+        return tryPlan(reason, new Scenario.Recover(scopeOf(removed)));
+    }
+
+    /** Prefers to rebuild a site under new names, because a removed name is hard to readmit. */
+    private Recommendation bringBack(List<ServerName> removed) {
+        String reason = Messages.text("""
+                %s [was|were] given up. The others go on without [it|them]. This plan is for the moment when the
+                machines are there again. Do not start their old servers before: an old disk may have the last copy of a
+                message.""", removed);
+        List<SiteName> removedSites = diagnosis.sitesCoveredBy(removed);
+        var candidates = new ArrayList<Scenario>();
+        for (SiteName site : removed.stream()
+                .map(context::siteOf)
+                .distinct()
+                .map(SiteName::new)
+                .toList()) {
+            candidates.add(new Scenario.Restore(site));
+            if (removedSites.contains(site)) {
+                candidates.add(new Scenario.Restore(site, /* sameNames= */ true));
+            }
+        }
+        candidates.add(new Scenario.Readmit(removed, /* keepStores= */ false));
+        candidates.add(new Scenario.Restore(FailureScope.named(removed), /* sameNames= */ true));
+        return proposeFirst(reason, candidates);
+    }
+
+    /** Applies the rules RECOVERY_UNFINISHED and SERVERS_REMOVED to servers that the diagnosis does not call removed. */
+    private Optional<Recommendation> tryFailback(List<ServerName> servers) {
+        Optional<Recommendation> recovery =
+                diagnosis.streamsWithoutQuorum().isEmpty() ? Optional.empty() : tryFinishingRecovery(servers);
+        return recovery.or(() -> onlyIfPlanned(bringBack(servers)));
+    }
+
+    /** The site that was away is one of those in which no arbiter runs. */
+    private Optional<Recommendation> tryEndingTemporaryFailover() {
+        List<String> arbiterSites =
+                context.runningArbiters().stream().map(context::siteOf).toList();
+        List<Scenario> candidates = input.topology().source().sites().stream()
+                .map(Site::name)
+                .filter(site -> !arbiterSites.contains(site.text()))
+                .<Scenario>map(Scenario.Return::new)
+                .toList();
+        return onlyIfPlanned(proposeFirst("Reserves still run, and every site answers.", candidates));
+    }
+
+    private Optional<Recommendation> tryChange() {
+        if (!(planChange() instanceof PlanResult.Planned planned)) {
+            return Optional.empty();
+        }
+        String introduction = diagnosis.drainedServers().isEmpty()
+                ? TOPOLOGY_DIFFERS + " To be done: "
+                : "Servers are relieved for a maintenance. When it is over, everything comes back: ";
+        return Optional.of(new Proposal(introduction + nameChangingSteps(planned.plan()) + ".", planned.plan()));
+    }
+
+    private static String nameChangingSteps(Plan plan) {
+        List<StepId> steps = plan.steps().stream()
+                .filter(step -> !step.action().is(WAITS))
                 .map(Step::id)
                 .filter(id -> !id.text().equals("census"))
                 .toList();
-        return Messages.all(all.stream().limit(3).toList())
-                + (all.size() > 3 ? " and " + (all.size() - 3) + " more" : "");
+        String more = steps.size() > MAX_STEPS_NAMED ? " and " + (steps.size() - MAX_STEPS_NAMED) + " more" : "";
+        return Messages.all(steps.stream().limit(MAX_STEPS_NAMED).toList()) + more;
     }
 
-    /** The release that the topology declares, or that of an upgrade that has begun; empty if all servers run it. */
-    private Optional<ServerVersion> release() {
-        ServerVersion declared = facts.cluster().version();
-        List<ServerVersion> running = facts.releases();
-        if (running.isEmpty()) {
-            return Optional.empty(); // all servers lack the JetStream that the topology gives them
-        }
-        ServerVersion newest = running.get(running.size() - 1);
-        ServerVersion wanted = declared != null && Upgrades.isUpgrade(newest, declared) ? declared : newest;
-        return running.equals(List.of(wanted)) ? Optional.empty() : Optional.of(wanted);
+    private Recommendation upgrade() {
+        ServerVersion version = diagnosis.pendingUpgrade().orElseThrow();
+        return propose(
+                "Not all servers run nats-server " + version + ".", new Scenario.Upgrade(version, /* direct= */ false));
     }
 
-    /** The first of these scenarios for which there is a plan. */
-    private Recommendation of(String why, Scenario... ways) {
-        List<Refusal> refusals = List.of();
-        String idle = "";
-        for (Scenario way : ways) {
-            PlanResult result = plan(way);
+    private Recommendation resultWithoutPlan() {
+        return isUpgradeNext() ? upgrade() : planChange();
+    }
+
+    // Calls of the planner.
+
+    private static Optional<Recommendation> refuse(Refusal refusal) {
+        return Optional.of(new PlanResult.Refused(List.of(refusal)));
+    }
+
+    private Optional<Recommendation> tryPlan(String reason, Scenario scenario) {
+        return onlyIfPlanned(propose(reason, scenario));
+    }
+
+    private static Optional<Recommendation> onlyIfPlanned(Recommendation recommendation) {
+        return Optional.of(recommendation).filter(Proposal.class::isInstance);
+    }
+
+    private Recommendation propose(String reason, Scenario scenario) {
+        return proposeFirst(reason, List.of(scenario));
+    }
+
+    /** Proposes the first candidate that has a plan. Without one, returns the last refusal, or nothing to do. */
+    private Recommendation proposeFirst(String reason, List<Scenario> candidates) {
+        PlanResult.Refused lastRefusal = null;
+        String nothingToDo = "";
+        for (Scenario candidate : candidates) {
+            PlanResult result = plan(candidate);
             if (result instanceof PlanResult.Planned planned) {
-                return new Recommendation.Made(why, planned.plan());
-            }
-            if (result instanceof PlanResult.Refused refused) {
-                refusals = refused.reasons();
-            }
-            if (result instanceof PlanResult.NothingToDo nothing && idle.isEmpty()) {
-                idle = nothing.why();
+                return new Proposal(reason, planned.plan());
+            } else if (result instanceof PlanResult.Refused refused) {
+                lastRefusal = refused;
+            } else if (result instanceof PlanResult.NothingToDo nothing && nothingToDo.isEmpty()) {
+                nothingToDo = nothing.why();
             }
         }
-        return refusals.isEmpty() ? new PlanResult.NothingToDo(idle) : new PlanResult.Refused(refusals);
+        return lastRefusal != null ? lastRefusal : new PlanResult.NothingToDo(nothingToDo);
     }
 
+    /** Plans a scenario once, however many rows ask for it. */
     private PlanResult plan(Scenario scenario) {
-        return planner.apply(input.about(scenario.site()), scenario);
+        PlanResult result = results.get(scenario);
+        if (result == null) {
+            result = planner.apply(input.about(scenario.site()), scenario);
+            results.put(scenario, result);
+            attempts.add(new Decision.Attempt(String.join(" ", scenario.words()), result));
+        }
+        return result;
     }
 
-    private Stream<ServerName> voters() {
-        return facts.declared().stream().sorted();
+    private PlanResult planChange() {
+        if (changeResult == null) {
+            changeResult = changePlanner.get();
+            attempts.add(new Decision.Attempt("converge", changeResult));
+        }
+        return changeResult;
     }
 
-    private boolean member(ServerName server) {
-        return facts.snapshot.meta().mayCount(server);
-    }
-
-    /** Returns whether a server was removed from the meta group, and is not just new in the topology. */
-    private boolean givenUp(ServerName server) {
-        return facts.standIns().contains(server) || (!member(server) && (facts.runs(server) || known(server)));
-    }
-
-    /** Returns whether servers that run have a route to it. A server that is new in the topology is in no configuration yet. */
-    private boolean known(ServerName server) {
-        List<String> settings = settings();
-        // routes are reported with a scheme: nats://us_1:6222
-        String address = facts.model(server).map(m -> "/" + m.route() + '"').orElse("\"\"");
-        return settings.isEmpty() || settings.stream().anyMatch(s -> s.contains(address));
-    }
-
-    /** The settings that the servers report; older snapshots have none. */
-    private List<String> settings() {
-        return facts.snapshot.members().stream()
-                .flatMap(s -> Stream.ofNullable(s.now().settings()))
-                .toList();
-    }
-
-    /** The sites of which every server is among these. */
-    private List<SiteName> sites(Collection<ServerName> servers) {
-        return facts.topology.sites().stream()
-                .filter(s -> !facts.declared(s).isEmpty() && servers.containsAll(facts.declared(s)))
-                .map(Site::name)
-                .toList();
-    }
-
-    /** Servers as one name, in which a whole site has its own. */
-    private SiteName together(Collection<ServerName> servers) {
-        List<SiteName> whole = sites(servers);
-        return FailureScope.named(Stream.concat(
-                        whole.stream(),
-                        servers.stream()
-                                .filter(n ->
-                                        whole.stream().noneMatch(s -> s.text().equals(facts.siteOf(n)))))
-                .toList());
+    /** Names servers as one failure scope, in which a site stands for all of its servers. */
+    private SiteName scopeOf(Collection<ServerName> servers) {
+        List<String> sites =
+                diagnosis.sitesCoveredBy(servers).stream().map(SiteName::text).toList();
+        Stream<String> others = servers.stream()
+                .filter(server -> !sites.contains(context.siteOf(server)))
+                .map(ServerName::text);
+        return FailureScope.named(Stream.concat(sites.stream(), others).toList());
     }
 }

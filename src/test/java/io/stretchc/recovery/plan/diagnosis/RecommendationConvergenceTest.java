@@ -95,7 +95,7 @@ class RecommendationConvergenceTest {
         var gone = new StopServer(new ServerName("us_3"), Role.STAND_IN);
         World start = AfterRecovery.after(AfterRecovery.recovered("2.12.15"), gone);
         World counted = PlannedScenario.counting(start, LostSite.RICH);
-        assertThat(recommend(LostSite.RICH, AfterRecovery.look(counted))).isInstanceOf(Recommendation.Made.class);
+        assertThat(recommend(LostSite.RICH, AfterRecovery.look(counted))).isInstanceOf(Recommendation.Proposal.class);
         walk(counted, LostSite.RICH, List.of(), "recover");
         assertThat(String.join("\n", problems)).isEmpty();
     }
@@ -156,8 +156,8 @@ class RecommendationConvergenceTest {
 
         assertThat(recommend(LostSite.RICH, world.look()))
                 .isInstanceOfSatisfying(
-                        Recommendation.Made.class,
-                        made -> assertThat(LostSite.ids(made.plan())).contains("resume-APP-foo"));
+                        Recommendation.Proposal.class,
+                        proposal -> assertThat(LostSite.ids(proposal.plan())).contains("resume-APP-foo"));
     }
 
     /** A replica was removed while no other server could take its place; nats-server never adds one later (2.14.10). */
@@ -168,8 +168,9 @@ class RecommendationConvergenceTest {
 
         assertThat(recommend(LostSite.RICH, world.look()))
                 .isInstanceOfSatisfying(
-                        Recommendation.Made.class,
-                        made -> assertThat(LostSite.ids(made.plan())).contains("scale-APP-short", "scale-APP-short~2"));
+                        Recommendation.Proposal.class,
+                        proposal -> assertThat(LostSite.ids(proposal.plan()))
+                                .contains("scale-APP-short", "scale-APP-short~2"));
     }
 
     /** A site is lost while another one moves: the servers that are to leave still run, and hold the streams. */
@@ -183,8 +184,8 @@ class RecommendationConvergenceTest {
 
         assertThat(recommend(LostSite.RICH, world.look()))
                 .isInstanceOfSatisfying(
-                        Recommendation.Asked.class,
-                        asked -> assertThat(asked.lost()).isInstanceOf(PlanResult.Planned.class));
+                        Recommendation.LossQuestion.class,
+                        question -> assertThat(question.ifLost()).isInstanceOf(PlanResult.Planned.class));
     }
 
     private void walk(World world, ResolvedTopology topology, List<World> before, String route) {
@@ -201,18 +202,18 @@ class RecommendationConvergenceTest {
         if (recommendation instanceof PlanResult.Refused) {
             recommendation = recommend(topology, AfterRecovery.later(world));
         }
-        if (recommendation instanceof Recommendation.Made made) {
-            applyAndContinue(world, made.plan(), topology, path, route);
-        } else if (recommendation instanceof Recommendation.Asked asked) {
+        if (recommendation instanceof Recommendation.Proposal proposal) {
+            applyAndContinue(world, proposal.plan(), topology, path, route);
+        } else if (recommendation instanceof Recommendation.LossQuestion question) {
             int answers = 0;
-            for (PlanResult answer : List.of(asked.lost(), asked.away())) {
+            for (PlanResult answer : List.of(question.ifLost(), question.ifAway())) {
                 if (answer instanceof PlanResult.Planned planned) {
                     answers++;
                     applyAndContinue(world, planned.plan(), topology, path, route);
                 }
             }
             if (answers == 0) {
-                problems.add("no answer: " + route + " " + asked);
+                problems.add("no answer: " + route + " " + question);
             }
         } else if (recommendation instanceof PlanResult.Refused refused && !needsOperator(refused)) {
             problems.add("refused: " + route + "\n    "
@@ -328,7 +329,8 @@ class RecommendationConvergenceTest {
                         input,
                         RecommendationConvergenceTest::proved,
                         () -> proved(input, LostSite.change(List.of(), List.of())))
-                .find();
+                .decide()
+                .recommendation();
     }
 
     /** An unsafe plan throws, and so fails the test. */

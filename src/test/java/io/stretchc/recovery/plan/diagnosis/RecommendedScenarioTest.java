@@ -34,12 +34,14 @@ class RecommendedScenarioTest {
         var input = new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:s", null);
         Recommendation recommendation = new ScenarioSelector(
                         input, Planner::plan, () -> Planner.plan(input, LostSite.change(List.of(), List.of())))
-                .find();
-        if (recommendation instanceof Recommendation.Made made) {
-            return String.join(" ", made.plan().scenario().words());
+                .decide()
+                .recommendation();
+        if (recommendation instanceof Recommendation.Proposal proposal) {
+            return String.join(" ", proposal.plan().scenario().words());
         }
-        if (recommendation instanceof Recommendation.Asked asked) {
-            return "is " + asked.silent() + " lost? " + describe(asked.lost()) + " or " + describe(asked.away());
+        if (recommendation instanceof Recommendation.LossQuestion question) {
+            return "is " + question.unreachable() + " lost? " + describe(question.ifLost()) + " or "
+                    + describe(question.ifAway());
         }
         return recommendation instanceof PlanResult.Refused refused ? describe(refused) : "nothing";
     }
@@ -116,7 +118,7 @@ class RecommendedScenarioTest {
                         List.of(new Refusal(Refusal.Reason.TECHNIQUE, "No stand-in helps.", "Wait."))),
                 () -> new PlanResult.NothingToDo(""));
 
-        assertThat(selector.lost(new SiteName("us")))
+        assertThat(selector.planPermanentLoss(new SiteName("us")))
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons())

@@ -1,8 +1,5 @@
-package io.stretchc.application.plan;
+package io.stretchc.change.plan;
 
-import io.stretchc.application.session.Console;
-import io.stretchc.application.session.GitHistory;
-import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.LiveMatch.Verdict;
 import io.stretchc.change.diff.ServerChange;
@@ -12,9 +9,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.ReplacementResolver;
-import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.importer.ServerConf;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ObservedConfiguration;
@@ -33,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Works out which configuration each server runs, and from that, how it must change. {@code --from} is only a hint. For
@@ -48,25 +44,24 @@ import java.util.stream.Collectors;
  * </ol>
  */
 final class ServerBaseline {
-    private final Console console;
     private final TopologyComparison comparison;
-    private final ClusterSnapshot seen;
+    private final ClusterSnapshot snapshot;
     private final ResolvedTopology target;
     private final Map<ServerName, LiveMatch> againstTarget;
     private final SortedSet<ServerName> confirmed = new TreeSet<>();
     private final SortedSet<ServerName> contradicting = new TreeSet<>();
     private final SortedMap<String, List<ServerName>> onEarlierRevision = new TreeMap<>();
-    private final Map<String, Optional<Candidate>> revisions = new HashMap<>();
+    private final Map<String, Optional<Candidate>> candidatesByRevision = new HashMap<>();
+    private final List<String> notices = new ArrayList<>();
 
     /** A topology that servers may run: how they match it, and how the target differs from it. */
     private record Candidate(Map<ServerName, LiveMatch> matches, Map<ServerName, ServerChange> changes) {}
 
-    ServerBaseline(Console console, ClusterSnapshot seen, ResolvedTopology target) {
-        this.console = console;
-        this.comparison = Comparisons.of(console);
-        this.seen = seen;
+    ServerBaseline(TopologyComparison comparison, ClusterSnapshot snapshot, ResolvedTopology target) {
+        this.comparison = comparison;
+        this.snapshot = snapshot;
         this.target = target;
-        this.againstTarget = LiveMatch.of(comparison, seen, target);
+        this.againstTarget = LiveMatch.of(comparison, snapshot, target);
         againstTarget.forEach((server, match) -> {
             if (match.verdict() == Verdict.CONFIRMED) {
                 confirmed.add(server);
@@ -74,69 +69,69 @@ final class ServerBaseline {
         });
     }
 
-    /** The changes of all servers, given the topology that {@code --from} names. */
-    List<ServerChange> changesFrom(String name, ResolvedTopology from) {
-        Map<ServerName, LiveMatch> againstFrom = LiveMatch.of(comparison, seen, from);
-        GitHistory history = GitHistory.of(name);
+    /** Returns the changes of all servers, given the topology that {@code --from} names. */
+    List<ServerChange> changesFromTopology(String name, ResolvedTopology from, TopologyRevisions revisions) {
+        Map<ServerName, LiveMatch> againstFrom = LiveMatch.of(comparison, snapshot, from);
         var changes = new ArrayList<ServerChange>();
         for (ServerChange declared : comparison.servers(from, target)) {
-            LiveMatch live = againstTarget.get(declared.name());
-            LiveMatch claimed = againstFrom.get(declared.name());
-            changes.add(live == null ? declared : change(declared, live, Optional.ofNullable(claimed), history));
+            changes.add(correctByTopology(declared, againstFrom.get(declared.name()), revisions));
         }
-        report(name);
+        noteMismatches(name);
         return changes;
     }
 
-    private ServerChange change(
-            ServerChange declared, LiveMatch live, Optional<LiveMatch> claimed, GitHistory history) {
+    private ServerChange correctByTopology(
+            ServerChange declared, @Nullable LiveMatch claimed, TopologyRevisions revisions) {
         ServerName server = declared.name();
+        LiveMatch live = againstTarget.get(server);
+        if (live == null) {
+            return declared;
+        }
         if (live.verdict() == Verdict.CONFIRMED) {
             return live.difference();
         }
-        if (claimed.isEmpty()) {
-            return declared; // it has joined since, and restarts with its configuration
+        if (claimed == null) {
+            return declared; // the server has joined since, and restarts with its configuration
         }
-        if (claimed.get().verdict() == Verdict.CONFIRMED) {
+        if (claimed.verdict() == Verdict.CONFIRMED) {
             confirmed.add(server);
             return declared;
         }
-        Optional<ServerChange> fromEarlier = changeFromEarlierRevision(declared, history);
+        Optional<ServerChange> fromEarlier = findChangeFromEarlierRevision(declared, revisions);
         if (fromEarlier.isPresent()) {
             return fromEarlier.get();
         }
-        if (!contradicts(claimed.get())) {
+        if (!contradicts(claimed)) {
             return declared;
         }
         contradicting.add(server);
         return contradicts(live) ? live.addTo(declared) : declared;
     }
 
-    private Optional<ServerChange> changeFromEarlierRevision(ServerChange declared, GitHistory history) {
+    private Optional<ServerChange> findChangeFromEarlierRevision(ServerChange declared, TopologyRevisions revisions) {
         ServerName server = declared.name();
-        String revision = seen.server(server)
-                .flatMap(ServerBaseline::loadTime)
-                .flatMap(history::supersededVersionAt)
-                .orElse(null);
-        Candidate earlier = revision == null
-                ? null
-                : revisions.computeIfAbsent(revision, this::load).orElse(null);
-        if (revision == null || earlier == null) {
+        Optional<String> revision =
+                snapshot.server(server).flatMap(ServerBaseline::loadTime).flatMap(revisions::findSupersededRevisionAt);
+        Optional<Candidate> earlier = revision.flatMap(name -> candidatesByRevision.computeIfAbsent(
+                name, key -> revisions.read(key).map(this::toCandidate)));
+        if (revision.isEmpty() || earlier.isEmpty()) {
             return Optional.empty();
         }
-        LiveMatch match = earlier.matches().get(server);
-        ServerChange change = earlier.changes().get(server);
+        LiveMatch match = earlier.get().matches().get(server);
+        ServerChange change = earlier.get().changes().get(server);
         if (match == null || contradicts(match) || change == null || change.equals(declared)) {
             return Optional.empty();
         }
         if (match.verdict() != Verdict.CONFIRMED && change.effect().compareTo(declared.effect()) < 0) {
             return Optional.empty(); // a load time alone is too weak a reason to plan less
         }
-        onEarlierRevision.computeIfAbsent(revision, key -> new ArrayList<>()).add(server);
+        onEarlierRevision
+                .computeIfAbsent(revision.get(), key -> new ArrayList<>())
+                .add(server);
         return Optional.of(change);
     }
 
-    /** When a server last loaded its configuration; empty if it did not report a valid time. */
+    /** Returns when a server last loaded its configuration; empty if it did not report a valid time. */
     private static Optional<Instant> loadTime(ServerState server) {
         try {
             return Optional.ofNullable(server.now().configured())
@@ -146,50 +141,44 @@ final class ServerBaseline {
         }
     }
 
-    /** Reads an earlier revision; empty if this version of stretchc finds errors in it. */
-    private Optional<Candidate> load(String revision) {
-        CheckedTopology checked = TopologyLoader.load(
-                        console, revision, target.backbone().version())
-                .checked();
-        return Optional.ofNullable(checked.failed() ? null : checked.topology())
-                .map(topology -> ReplacementResolver.of(topology, seen).topology())
-                .map(topology -> new Candidate(
-                        LiveMatch.of(comparison, seen, topology),
-                        comparison.servers(topology, target).stream()
-                                .collect(Collectors.toMap(ServerChange::name, Function.identity()))));
+    private Candidate toCandidate(ResolvedTopology revision) {
+        ResolvedTopology running = ReplacementResolver.of(revision, snapshot).topology();
+        return new Candidate(
+                LiveMatch.of(comparison, snapshot, running),
+                comparison.servers(running, target).stream()
+                        .collect(Collectors.toMap(ServerChange::name, Function.identity())));
     }
 
-    /** The changes of all servers, given the configuration files that {@code --from} names. */
-    List<ServerChange> changesFrom(String name, List<ServerConf> files, List<ServerChange> declaredChanges) {
+    /** Returns the changes of all servers, given the configuration files that {@code --from} names. */
+    List<ServerChange> changesFromFiles(
+            PreviousConfiguration.ConfigurationFiles from, List<ServerChange> declaredChanges) {
         var digests = new HashMap<String, String>();
-        files.stream().filter(file -> file.digest() != null).forEach(file -> digests.put(file.name(), file.digest()));
+        from.files().stream()
+                .filter(file -> file.digest() != null)
+                .forEach(file -> digests.put(file.name(), file.digest()));
         var changes = new ArrayList<ServerChange>();
         for (ServerChange declared : declaredChanges) {
-            LiveMatch live = againstTarget.get(declared.name());
-            changes.add(
-                    live == null
-                            ? declared
-                            : change(
-                                    declared,
-                                    live,
-                                    Optional.ofNullable(
-                                            digests.get(declared.name().text()))));
+            changes.add(correctByDigest(declared, digests.get(declared.name().text())));
         }
-        report(name);
+        noteMismatches(from.name());
         return changes;
     }
 
-    private ServerChange change(ServerChange declared, LiveMatch live, Optional<String> fileDigest) {
+    private ServerChange correctByDigest(ServerChange declared, @Nullable String fileDigest) {
         ServerName server = declared.name();
-        Optional<String> runningDigest =
-                seen.server(server).map(state -> state.now().configDigest());
+        LiveMatch live = againstTarget.get(server);
+        if (live == null) {
+            return declared;
+        }
         if (live.verdict() == Verdict.CONFIRMED) {
             return live.difference();
         }
-        if (runningDigest.isEmpty() || fileDigest.isEmpty()) {
+        Optional<String> runningDigest =
+                snapshot.server(server).map(state -> state.now().configDigest());
+        if (runningDigest.isEmpty() || fileDigest == null) {
             return live.differsOnlyByDigest() ? declared : live.addTo(declared);
         }
-        if (runningDigest.equals(fileDigest)) {
+        if (runningDigest.get().equals(fileDigest)) {
             confirmed.add(server);
             return declared;
         }
@@ -203,22 +192,27 @@ final class ServerBaseline {
         return match.verdict() == Verdict.CONTRADICTED && !(acceptsOtherDigests && match.differsOnlyByDigest());
     }
 
-    private void report(String from) {
-        onEarlierRevision.forEach((revision, servers) -> console.say(Messages.text("""
+    private void noteMismatches(String from) {
+        onEarlierRevision.forEach((revision, servers) -> notices.add(Messages.text("""
                 %s last loaded [its|their] configuration before `%s` was committed. The plan starts from `%s`
                 there.""", servers, from, revision)));
         if (!contradicting.isEmpty()) {
-            console.say(Messages.text("""
+            notices.add(Messages.text("""
                     %s [does|do] not run `%s`. The plan starts from the configuration that is running
                     there.""", contradicting, from));
         }
     }
 
-    /** Says which servers stay unchanged although their whole configuration could not be compared. */
-    Optional<String> unchecked(Collection<ServerChange> changes) {
+    /** Returns sentences about the servers whose baseline turned out not to be {@code --from}. */
+    List<String> notices() {
+        return notices;
+    }
+
+    /** Names the servers that stay unchanged although only a part of their configuration could be compared. */
+    Optional<String> describeUnchecked(Collection<ServerChange> changes) {
         List<ServerState> servers = changes.stream()
                 .filter(change -> change.effect() == Effect.NONE && !confirmed.contains(change.name()))
-                .flatMap(change -> seen.server(change.name()).stream())
+                .flatMap(change -> snapshot.server(change.name()).stream())
                 .toList();
         if (servers.isEmpty()) {
             return Optional.empty();
@@ -227,21 +221,23 @@ final class ServerBaseline {
         String cause = hasDigests
                 ? "Their digest could not be compared: that needs every variable and included file of the configuration."
                 : "nats-server reports a digest of its configuration only from 2.11 on.";
-        return Optional.of(
-                Messages.text("""
+        List<ServerName> names = servers.stream().map(ServerState::name).toList();
+        return Optional.of(Messages.text("""
                 Not checked on %s: users, permissions, secrets and other settings that a server does not report.
-                %s""", servers.stream().map(ServerState::name).toList(), cause));
+                %s""", names, cause));
     }
 
-    /** What these servers run now, which {@code apply} checks before it replaces their configurations. */
-    List<ObservedConfiguration> observed(Collection<ServerName> servers) {
-        return servers.stream()
-                .distinct()
-                .sorted()
-                .flatMap(name -> seen.server(name).stream())
-                .flatMap(server -> Optional.ofNullable(againstTarget.get(server.name()))
-                        .map(match -> ObservedConfiguration.of(server, match.reportedDifferences()))
-                        .stream())
-                .toList();
+    /** Returns what these servers run now, which {@code apply} checks before it replaces their configurations. */
+    List<ObservedConfiguration> observedConfigurations(Collection<ServerName> servers) {
+        var observed = new ArrayList<ObservedConfiguration>();
+        for (ServerName name : new TreeSet<>(servers)) {
+            LiveMatch match = againstTarget.get(name);
+            if (match != null) {
+                snapshot.server(name)
+                        .ifPresent(
+                                server -> observed.add(ObservedConfiguration.of(server, match.reportedDifferences())));
+            }
+        }
+        return observed;
     }
 }

@@ -1,0 +1,400 @@
+package io.stretchc.change.plan;
+
+import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.diff.ServerChange.Effect;
+import io.stretchc.change.diff.StreamsAtRisk;
+import io.stretchc.change.diff.TopologyComparison;
+import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.change.diff.Warning;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.MembershipView;
+import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.plan.DroppedSettings;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans the change from what a cluster runs to what its topology declares.
+ *
+ * <ol>
+ *   <li>Find each server's difference, starting from the {@link PreviousConfiguration}.
+ *   <li>Refuse changes that would delete streams, or that servers cannot take one at a time.
+ *   <li>Sort the servers into those that reload, restart, or only reload their routes.
+ *   <li>Pass that to the {@link Planner} as a {@link Scenario.Converge}, which adds streams and membership.
+ * </ol>
+ *
+ * <p>An instance creates one plan.
+ */
+public final class ChangePlanner {
+    /** Which servers restart. */
+    public enum Restarts {
+        /** Those whose new configuration needs it. */
+        AS_NEEDED,
+        /** All running servers in the scope, even if they would only reload or not change at all. */
+        ALL
+    }
+
+    /** Who provides the configuration files of the servers. */
+    public enum Hosting {
+        /** The servers run compiled files, so their digests can be checked against a topology. */
+        EXTERNAL,
+        /** stretchc runs the servers as a local cluster with files of its own, and knows how to stop each of them. */
+        LOCAL
+    }
+
+    /**
+     * The result of planning.
+     *
+     * @param notices sentences for the operator that are not part of the plan, in the order in which to print them
+     */
+    public record Result(PlanResult plan, List<String> notices) {}
+
+    /**
+     * What differs between the running cluster and the topology.
+     *
+     * @param retagged servers that run with other tags than the topology gives them
+     * @param leaving running servers that only the previous topology declares
+     * @param dropped stream settings that only the previous topology declares
+     */
+    private record Differences(
+            List<ServerChange> servers,
+            List<ServerName> retagged,
+            List<Scenario.Former> leaving,
+            List<DroppedSettings> dropped) {}
+
+    private final TopologyComparison comparison;
+    private final PlanInput input;
+    private final Hosting hosting;
+    private final ClusterSnapshot snapshot;
+    private final ResolvedTopology target;
+    private final List<String> notices = new ArrayList<>();
+
+    /**
+     * Creates a planner.
+     *
+     * @param target the topology to reach, with replacements in place of the servers that they replaced
+     */
+    public ChangePlanner(TopologyComparison comparison, PlanInput input, ResolvedTopology target, Hosting hosting) {
+        this.comparison = comparison;
+        this.input = input;
+        this.hosting = hosting;
+        this.snapshot = input.snapshot();
+        this.target = target;
+    }
+
+    /** Plans the change of the servers and streams in a scope. */
+    public Result planChange(PreviousConfiguration previous, ChangeScope scope, Restarts restarts) {
+        var baseline = new ServerBaseline(comparison, snapshot, target);
+        ResolvedTopology previousTopology = topologyOf(previous);
+        if (previousTopology != null) {
+            noteManualChanges(previousTopology);
+            Optional<Refusal> removed = findRemovedServers(previousTopology, scope);
+            if (removed.isPresent()) {
+                return resultOf(new PlanResult.Refused(List.of(removed.get())));
+            }
+        }
+        Differences differences = findDifferences(previous, scope, baseline);
+        notices.addAll(baseline.notices());
+
+        List<ServerChange> changes = differences.servers().stream()
+                .filter(change -> scope.includes(change.name()))
+                .toList();
+        List<Refusal> refusals = findRefusals(changes);
+        if (!refusals.isEmpty()) {
+            return resultOf(new PlanResult.Refused(refusals));
+        }
+        Scenario.Converge scenario = buildScenario(changes, differences, scope, restarts);
+        if (hosting == Hosting.LOCAL) {
+            return resultOf(Planner.plan(input, scenario));
+        }
+        PlanResult result =
+                Planner.plan(input, scenario.expecting(baseline.observedConfigurations(scenario.reconfigured())));
+        List<ServerChange> planned = differences.servers().stream()
+                .filter(change -> scenario.changes(change.name()))
+                .toList();
+        Optional<String> unchecked = baseline.describeUnchecked(planned);
+        if (unchecked.isPresent() && result instanceof PlanResult.NothingToDo) {
+            return resultOf(
+                    new PlanResult.NothingToDo("No difference from the topology was found. " + unchecked.get()));
+        }
+        if (result instanceof PlanResult.Planned) {
+            unchecked.ifPresent(notices::add);
+        }
+        return resultOf(result);
+    }
+
+    /**
+     * Plans the removal of every trace of servers that the topology does not declare.
+     *
+     * @param previous the topology that declared them; null if it is unknown
+     */
+    public Result planPurge(@Nullable ResolvedTopology previous) {
+        if (previous != null) {
+            return resultOf(Planner.plan(
+                    input,
+                    new Scenario.Purge(findLeavingServers(asItRuns(previous).backbone()))));
+        }
+        // A purge does not stop a running peer.
+        noteManualStops(undeclaredServers().stream()
+                .filter(server -> !snapshot.meta().mayCount(server))
+                .toList());
+        return resultOf(Planner.plan(input, new Scenario.Purge()));
+    }
+
+    /**
+     * Returns the declared servers that are unreachable although they ran before: current and former peers of the meta
+     * group. Other unreachable servers are new.
+     *
+     * @param previous the topology that the servers run; null if it is unknown
+     */
+    public static List<ServerName> findUnreachableServers(
+            @Nullable ResolvedTopology previous, ResolvedTopology target, ClusterSnapshot snapshot) {
+        List<ServerName> previousVoters = previous == null
+                ? List.of()
+                : ServerModel.names(previous.backbone().voters());
+        return ServerModel.names(target.backbone().voters()).stream()
+                .filter(name -> snapshot.server(name)
+                        .filter(server -> !server.greetedOnly())
+                        .isEmpty())
+                .filter(name -> snapshot.meta().mayCount(name) || previousVoters.contains(name))
+                .toList();
+    }
+
+    private Result resultOf(PlanResult plan) {
+        return new Result(plan, List.copyOf(notices));
+    }
+
+    private static @Nullable ResolvedTopology topologyOf(PreviousConfiguration previous) {
+        if (previous instanceof PreviousConfiguration.ClaimedTopology claimed) {
+            return claimed.topology();
+        }
+        return previous instanceof PreviousConfiguration.AppliedTopology applied ? applied.topology() : null;
+    }
+
+    private ResolvedTopology asItRuns(ResolvedTopology topology) {
+        return ReplacementResolver.of(topology, snapshot).topology();
+    }
+
+    /** Names the parts of the change that no plan makes: servers of leaf clusters, and new files with secrets. */
+    private void noteManualChanges(ResolvedTopology previous) {
+        List<ServerName> leafServers = comparison.changedLeafServers(previous, target);
+        if (!leafServers.isEmpty()) {
+            notices.add("The plan does not change " + Messages.all(leafServers)
+                    + ", which are servers of leaf clusters. Give them their new configurations one at a time:"
+                    + " `stretchc diff` says which of them restart.");
+        }
+        Warning.ofNewSecretFiles(previous.backbone(), target.backbone())
+                .map(Warning::text)
+                .ifPresent(notices::add);
+    }
+
+    /** An absent server that both topologies declare is not new. Starting it as a new server would empty its store. */
+    private Optional<Refusal> findRemovedServers(ResolvedTopology previous, ChangeScope scope) {
+        List<ServerName> absentBefore = absentServers(asItRuns(previous));
+        List<ServerName> removed = scope.filter(
+                absentServers(target).stream().filter(absentBefore::contains).toList());
+        if (removed.isEmpty()) {
+            return Optional.empty();
+        }
+        String site = ShownWord.of(FailureScope.named(removed).text());
+        String them = removed.size() == 1 ? "it" : "them";
+        return Optional.of(Refusal.of(Refusal.Reason.UNFINISHED, """
+                %s [was|were] removed from the meta group, probably by a recovery. Old stores may have messages that no
+                other server has.
+
+                Do not start %s by hand. Bring %s back with `stretchc plan restore --site %s`, or remove %s from the
+                topology.""", removed, them, them, site, them));
+    }
+
+    private Differences findDifferences(PreviousConfiguration previous, ChangeScope scope, ServerBaseline baseline) {
+        if (previous instanceof PreviousConfiguration.ConfigurationFiles files) {
+            TopologyDiff diff = comparison.of(files.files(), target);
+            notices.addAll(diff.faults());
+            return new Differences(
+                    baseline.changesFromFiles(files, diff.servers()), retaggedServers(), List.of(), List.of());
+        }
+        if (previous instanceof PreviousConfiguration.ClaimedTopology claimed) {
+            ResolvedTopology running = asItRuns(claimed.topology());
+            return differencesFrom(
+                    claimed.topology(), baseline.changesFromTopology(claimed.name(), running, claimed.revisions()));
+        }
+        if (previous instanceof PreviousConfiguration.AppliedTopology applied) {
+            return differencesFrom(applied.topology(), comparison.servers(asItRuns(applied.topology()), target));
+        }
+        List<ServerName> absent = absentServers(target);
+        if (!absent.isEmpty()) {
+            notices.add(Messages.all(absent) + " will start with empty stores, as new servers. If a recovery gave them"
+                    + " up, do not apply this plan: `stretchc plan restore` brings them back.");
+        }
+        noteManualStops(scope.filter(undeclaredServers()));
+        return new Differences(comparison.servers(snapshot, target), List.of(), List.of(), List.of());
+    }
+
+    private Differences differencesFrom(ResolvedTopology previous, List<ServerChange> changes) {
+        return new Differences(
+                changes,
+                retaggedServers(),
+                findLeavingServers(asItRuns(previous).backbone()),
+                DroppedSettings.between(previous, target));
+    }
+
+    /** Returns the declared servers that neither run nor are peers of the meta group. */
+    private List<ServerName> absentServers(ResolvedTopology topology) {
+        return ServerModel.names(topology.backbone().voters()).stream()
+                .filter(name ->
+                        snapshot.server(name).isEmpty() && !snapshot.meta().mayCount(name))
+                .toList();
+    }
+
+    private List<ServerName> undeclaredServers() {
+        return snapshot.members().stream()
+                .map(ServerState::name)
+                .filter(name ->
+                        target.backbone().all().noneMatch(model -> model.name().equals(name)))
+                .toList();
+    }
+
+    /** Returns the servers that run with other tags than the topology gives them, such as drained ones. */
+    private List<ServerName> retaggedServers() {
+        return target.backbone().servers().stream()
+                .filter(model -> snapshot.server(model.name())
+                        .filter(server -> !Tag.same(server.tags(), model.tags()))
+                        .isPresent())
+                .map(ServerModel::name)
+                .toList();
+    }
+
+    /** Lifecycle commands cannot stop a server whose host no topology names. */
+    private void noteManualStops(List<ServerName> leaving) {
+        if (!leaving.isEmpty() && target.source().lifecycle().kind() == Lifecycle.Kind.COMMAND) {
+            notices.add("The topology does not say how to reach " + Messages.all(leaving)
+                    + ". A person will have to stop " + (leaving.size() == 1 ? "it" : "them")
+                    + ", unless you name the topology before: plan again with `--from OLD`.");
+        }
+    }
+
+    /** Describes the running servers that only the previous topology declares, so that a driver can stop them. */
+    private List<Scenario.Former> findLeavingServers(ClusterModel previous) {
+        if (hosting == Hosting.LOCAL) {
+            return List.of();
+        }
+        var membership = new MembershipView(previous, snapshot);
+        return membership.answering().stream()
+                .filter(server ->
+                        target.backbone().all().noneMatch(model -> model.name().equals(server.name())))
+                .flatMap(server -> membership.model(server).stream())
+                .filter(model -> model.site() != null)
+                .map(model -> new Scenario.Former(
+                        model.name(),
+                        model.role(),
+                        Objects.requireNonNull(model.site()),
+                        model.host(),
+                        model.storeDir(),
+                        comparison
+                                .compiler()
+                                .servers(previous, model::equals)
+                                .get(0)
+                                .text()))
+                .toList();
+    }
+
+    private List<Refusal> findRefusals(List<ServerChange> changes) {
+        List<StreamsAtRisk> risks = StreamsAtRisk.of(snapshot, target, changes);
+        if (!risks.isEmpty()) {
+            return risks.stream()
+                    .map(risk -> new Refusal(Refusal.Reason.CHANGE, risk.sentence(), risk.remedy()))
+                    .toList();
+        }
+        var obstacles = new ArrayList<>(TopologyComparison.findRolloutObstacles(changes));
+        for (ServerChange change : changes) {
+            change.sharesAddressWith()
+                    .filter(former -> snapshot.server(former).isPresent())
+                    .ifPresent(former -> obstacles.add(describeAddressConflict(change.name(), former)));
+        }
+        return obstacles.stream()
+                .map(obstacle -> new Refusal(Refusal.Reason.CHANGE, obstacle, ""))
+                .toList();
+    }
+
+    private static String describeAddressConflict(ServerName server, ServerName former) {
+        return Messages.of(server) + " has the address of " + Messages.of(former)
+                + ", which runs until its streams have moved. Give " + Messages.of(server)
+                + " other ports or another host, and plan again.";
+    }
+
+    private Scenario.Converge buildScenario(
+            List<ServerChange> changes, Differences differences, ChangeScope scope, Restarts restarts) {
+        var restart = new TreeSet<>(serversWithEffect(changes, Effect.RESTART));
+        // A new server that already runs joined during an interrupted change, with an unknown configuration.
+        restart.addAll(filterRunning(serversWithEffect(changes, Effect.NEW)));
+        if (restarts == Restarts.ALL) {
+            restart.addAll(filterRunning(
+                    scope.filter(ServerModel.names(target.backbone().servers()))));
+        }
+        var reload = new TreeSet<>(serversWithEffect(changes, Effect.RELOAD));
+        reload.addAll(scope.filter(differences.retagged()));
+        reload.removeAll(restart);
+        List<ServerName> reloadRoutes = changes.stream()
+                .filter(ServerChange::changesOnlyRoutes)
+                .map(ServerChange::name)
+                .filter(name -> reload.contains(name) && !differences.retagged().contains(name))
+                .sorted()
+                .toList();
+        reloadRoutes.forEach(reload::remove);
+        var scenario = new Scenario.Converge(
+                List.copyOf(reload),
+                List.copyOf(restart),
+                reloadRoutes,
+                scope.targetedServers(),
+                scope.targetedStreams(),
+                differences.leaving().stream()
+                        .filter(former -> scope.includes(former.server()))
+                        .toList(),
+                changedSettingNames(changes));
+        return scenario.dropping(differences.dropped());
+    }
+
+    private List<ServerName> filterRunning(List<ServerName> servers) {
+        return servers.stream()
+                .filter(name -> snapshot.server(name).isPresent())
+                .toList();
+    }
+
+    private static List<ServerName> serversWithEffect(List<ServerChange> changes, Effect effect) {
+        return changes.stream()
+                .filter(change -> change.effect() == effect)
+                .map(ServerChange::name)
+                .toList();
+    }
+
+    /** All servers share the settings of accounts, so these are named once, as {@code accounts}. */
+    private static List<String> changedSettingNames(List<ServerChange> changes) {
+        var names = new TreeSet<String>();
+        for (ServerChange change : changes) {
+            change.settings().forEach(setting -> names.add(setting.change().name()));
+            if (change.accountsChange()) {
+                names.add("accounts");
+            }
+        }
+        return List.copyOf(names);
+    }
+}

@@ -1,0 +1,24 @@
+package io.stretchc.recovery.plan.diagnosis;
+
+/** The names of the rows in the decision table of {@link ScenarioSelector}, which documents them, in its order. */
+public enum DecisionRule {
+    STANDALONE_SERVER,
+    UNMET_PRECONDITION,
+    STALE_STREAM_LEADER,
+    REPLACEMENT_RUNS,
+    SERVER_UNREACHABLE,
+    PEERS_UNREACHABLE,
+    NO_SHARED_QUORUM,
+    NO_META_LEADER,
+    STREAM_LACKS_PEERS,
+    SERVER_JUST_STARTED,
+    RECOVERY_UNFINISHED,
+    SERVERS_REMOVED,
+    TEMPORARY_FAILOVER,
+    TOPOLOGY_DIFFERS,
+    STALE_PEERS,
+    MISPLACED,
+    VERSIONS_DIFFER,
+    SERVERS_ABSENT,
+    NO_PLAN
+}

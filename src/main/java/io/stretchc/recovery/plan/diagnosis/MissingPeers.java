@@ -1,0 +1,116 @@
+package io.stretchc.recovery.plan.diagnosis;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.recovery.plan.diagnosis.Finding.Kind;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Explains why declared servers are not peers of the meta group. A recovery may have removed them, in which case their
+ * old disks may hold the last copy of a message. Or the topology was edited, and they are new or renamed.
+ *
+ * <p>nats-server does not report which peers it has removed, so only some cases can be proved. The {@link Finding.Kind}
+ * of each server says what its classification rests on.
+ */
+final class MissingPeers {
+    private static final Set<Kind> REMOVAL_EVIDENCE = EnumSet.of(
+            Kind.REMOVED_WITH_STAND_IN, Kind.REMOVED_BUT_RUNNING, Kind.REMOVED_BUT_ROUTED, Kind.REMOVED_BY_ASSUMPTION);
+
+    private final PlanningContext context;
+
+    /** The settings of the servers that report them; older snapshots have none. */
+    private final List<String> reportedSettings;
+
+    private final SortedMap<ServerName, Kind> evidence = new TreeMap<>();
+
+    MissingPeers(PlanningContext context) {
+        this.context = context;
+        this.reportedSettings = context.snapshot().members().stream()
+                .flatMap(server -> Stream.ofNullable(server.now().settings()))
+                .toList();
+        Set<ServerName> standIns = context.runningStandIns();
+        for (ServerName server : context.declaredVoters()) {
+            if (standIns.contains(server)) {
+                evidence.put(server, Kind.REMOVED_WITH_STAND_IN);
+            } else if (!context.snapshot().meta().mayCount(server)) {
+                evidence.put(server, classifyNonPeer(server));
+            }
+        }
+    }
+
+    private Kind classifyNonPeer(ServerName server) {
+        if (context.isRunning(server)) {
+            return Kind.REMOVED_BUT_RUNNING;
+        }
+        if (reportedSettings.isEmpty()) {
+            return Kind.REMOVED_BY_ASSUMPTION; // the safe error: a new server would be started with an empty store
+        }
+        return isRouteTarget(server) ? Kind.REMOVED_BUT_ROUTED : Kind.NEW_SERVERS;
+    }
+
+    /** A server that is new in the topology is not yet in the routes of any running server. */
+    private boolean isRouteTarget(ServerName server) {
+        Optional<String> address = context.model(server).map(model -> String.valueOf(model.route()));
+        return address.isPresent()
+                && reportedSettings.stream()
+                        .flatMap(MissingPeers::routeAddresses)
+                        .anyMatch(address.get()::equals);
+    }
+
+    /** Returns the host and port of each route, which servers report as URLs: {@code nats://us_1:6222}. */
+    private static Stream<String> routeAddresses(String settings) {
+        return JsonText.texts(JsonText.tree(settings).path("cluster").path("routes")).stream()
+                .map(url -> url.substring(url.lastIndexOf('/') + 1));
+    }
+
+    /** Returns the servers that were removed or seem to have been, by name. */
+    List<ServerName> removedServers() {
+        return serversWith(REMOVAL_EVIDENCE);
+    }
+
+    private List<ServerName> serversWith(Set<Kind> kinds) {
+        return evidence.keySet().stream()
+                .filter(server -> kinds.contains(evidence.get(server)))
+                .toList();
+    }
+
+    /**
+     * Returns why the servers that seem removed are taken for new names of running servers; empty if they are not. A
+     * renamed server may keep its address, so routes to it do not tell the two cases apart. Nothing in a snapshot links
+     * an old name to a new one, so this compares numbers: a recovery shrinks the meta group, and a rename does not.
+     */
+    Optional<Kind> findRenameEvidence() {
+        int undeclared = context.census().strangers().size();
+        if (undeclared == 0) {
+            return Optional.empty();
+        }
+        boolean hasShrunk =
+                context.snapshot().meta().size() < context.declaredVoters().size();
+        if (removedServers().size() <= undeclared && !hasShrunk) {
+            return Optional.of(Kind.RENAME_INFERRED);
+        }
+        return reportedSettings.isEmpty() ? Optional.of(Kind.RENAME_ASSUMED) : Optional.empty();
+    }
+
+    List<Finding> findings() {
+        var findings = new ArrayList<Finding>();
+        for (Kind kind : new TreeSet<>(evidence.values())) {
+            findings.add(new Finding(
+                    kind,
+                    serversWith(Set.of(kind)).stream().map(ServerName::text).toList()));
+        }
+        if (!evidence.isEmpty()) {
+            findRenameEvidence().ifPresent(kind -> findings.add(new Finding(kind, List.of())));
+        }
+        return findings;
+    }
+}

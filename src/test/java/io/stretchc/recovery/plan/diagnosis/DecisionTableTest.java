@@ -1,0 +1,330 @@
+package io.stretchc.recovery.plan.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.Topologies;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.MetaGroup;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.ServerState.Links;
+import io.stretchc.cluster.status.World;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Recommendation;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.diagnosis.Finding.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Tests the decision table row by row, with a stub planner that has a plan only for chosen scenarios.
+ * {@link RecommendedScenarioTest} uses the real planner.
+ */
+class DecisionTableTest {
+    private static final String[] US = {"us_1", "us_2", "us_3"};
+    private static final PlanResult NOTHING = new PlanResult.NothingToDo("");
+    private static final String ROUTES_TO_NOBODY = "{\"cluster\":{\"routes\":[\"nats://127.0.0.1:1\"]}}";
+
+    /**
+     * A state in which a rule matches.
+     *
+     * @param answer the scenario of the plan, the reason of the refusal, "question" or "nothing"
+     */
+    private record Example(Decision decision, String answer, List<Kind> evidence) {}
+
+    @ParameterizedTest
+    @EnumSource
+    void eachRuleMatchesItsExampleWithItsAnswerAndEvidence(DecisionRule rule) {
+        Example example = exampleOf(rule);
+
+        assertThat(example.decision().rule()).isEqualTo(rule);
+        assertThat(answerOf(example.decision())).isEqualTo(example.answer());
+        assertThat(evidenceOf(example.decision())).containsAll(example.evidence());
+    }
+
+    /** A new rule does not compile until it has an example. */
+    private static Example exampleOf(DecisionRule rule) {
+        return switch (rule) {
+            case STANDALONE_SERVER ->
+                example(
+                        decide(World.TOPOLOGY, standaloneServer(), refusal(Reason.CHANGE)),
+                        "CHANGE",
+                        Kind.UNMET_PRECONDITIONS);
+            case UNMET_PRECONDITION ->
+                example(decide(World.healthy().claimedBy("emea_1", "us_1")), "SPLIT", Kind.UNMET_PRECONDITIONS);
+            case STALE_STREAM_LEADER -> example(decide(staleLeader(), "refill"), "refill", Kind.STALE_STREAM_LEADERS);
+            case REPLACEMENT_RUNS ->
+                example(
+                        decide(World.healthy().killed("us_2").joined("us_2.1"), "replace"),
+                        "replace us_2",
+                        Kind.REPLACED_PEERS);
+            case SERVER_UNREACHABLE ->
+                example(decide(World.healthy().killed("us_2"), "fallback"), "fallback", Kind.UNREACHABLE_PEERS);
+            case PEERS_UNREACHABLE ->
+                example(
+                        decide(World.healthy().killed(US).leaderless(), "fallback", "recover"),
+                        "question",
+                        Kind.UNREACHABLE_SITES);
+            case NO_SHARED_QUORUM ->
+                example(decideWithoutConnectedCluster(), "SURVIVORS_MISSING", Kind.CONNECTED_CLUSTERS_UNREACHABLE);
+            case NO_META_LEADER -> example(decide(World.healthy().leaderless()), "NO_LEADER", Kind.NO_META_LEADER);
+            case STREAM_LACKS_PEERS ->
+                example(decide(streamLackingAPeer(), "fallback"), "fallback", Kind.STREAMS_LACKING_PEERS);
+            case SERVER_JUST_STARTED ->
+                example(decide(justStarted(), "readmit"), "MEMBERS_UNCLEAR", Kind.JUST_STARTED_SERVERS);
+            case RECOVERY_UNFINISHED ->
+                example(
+                        decide(unfinishedRecovery(), "recover", "restore"),
+                        "recover --lost us",
+                        Kind.STREAMS_WITHOUT_QUORUM);
+            case SERVERS_REMOVED ->
+                example(decide(withoutUs(), "recover", "restore"), "restore --site us", Kind.REMOVED_BY_ASSUMPTION);
+            case TEMPORARY_FAILOVER ->
+                example(decide(World.healthy().joined("emea_4"), "return"), "return --site us", Kind.RUNNING_ARBITERS);
+            case TOPOLOGY_DIFFERS -> example(decide(World.healthy(), anyPlan(), "purge", "home"), "converge");
+            case STALE_PEERS -> example(decide(World.healthy(), "purge", "home"), "purge");
+            case MISPLACED -> example(decide(World.healthy(), "home"), "home");
+            case VERSIONS_DIFFER ->
+                example(decide(interruptedUpgrade(), "upgrade"), "upgrade --to 2.10.29", Kind.PENDING_UPGRADE);
+            case SERVERS_ABSENT ->
+                example(
+                        decide(reporting(withoutUs(), ROUTES_TO_NOBODY), refusal(Reason.UNFINISHED), "restore"),
+                        "restore --site us",
+                        Kind.NEW_SERVERS);
+            case NO_PLAN -> example(decide(World.healthy()), "nothing");
+        };
+    }
+
+    @Test
+    void aHealthyClusterHasNoFindings() {
+        assertThat(decide(World.healthy()).evidence()).isEmpty();
+    }
+
+    @Test
+    void aRuleThatOnlyTriesGivesWayToTheNextIfItHasNoPlan() {
+        Decision decision = decide(World.healthy().killed("us_2"), "replace");
+
+        assertThat(decision.rule()).isEqualTo(DecisionRule.PEERS_UNREACHABLE);
+        assertThat(decision.attempts()).extracting(Decision.Attempt::scenario).startsWith("fallback", "replace us_2");
+    }
+
+    @Test
+    void anImpossibleChangeIsNotHiddenByAnotherPlan() {
+        Decision decision = decide(interruptedUpgrade(), refusal(Reason.CHANGE), "purge", "home", "upgrade");
+
+        assertThat(answerOf(decision)).isEqualTo("CHANGE");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NOWHERE_TO_GO", "NO_ROOM", "VERSIONS"})
+    void aBlockedChangeIsNotHiddenByMovingLeaders(Reason reason) {
+        assertThat(answerOf(decide(World.healthy(), refusal(reason), "home"))).isEqualTo(reason.name());
+    }
+
+    @Test
+    void aFailureOfThePlannerEndsTheSelection() {
+        var failure = new IllegalStateException("unsafe plan");
+        var selector = new ScenarioSelector(
+                inputOf(World.TOPOLOGY, streamLackingAPeer().look()),
+                (input, scenario) -> {
+                    throw failure;
+                },
+                DecisionTableTest::anyPlan);
+
+        assertThatThrownBy(selector::decide).isSameAs(failure);
+    }
+
+    @Test
+    void absentServersInTheRoutesOfARunningServerCountAsRemoved() {
+        String settings = "{\"cluster\":{\"routes\":[\"" + routeUrlOf("us_1") + "\"]}}";
+
+        Decision decision = decide(reporting(withoutUs(), settings), anyPlan(), "restore");
+
+        assertThat(decision.rule()).isEqualTo(DecisionRule.SERVERS_REMOVED);
+        assertThat(decision.evidence())
+                .contains(
+                        new Finding(Kind.REMOVED_BUT_ROUTED, List.of("us_1")),
+                        new Finding(Kind.NEW_SERVERS, List.of("us_2", "us_3")));
+    }
+
+    @Test
+    void anAddressOutsideTheRoutesDoesNotMakeAServerRemoved() {
+        String settings = "{\"leafnodes\":{\"remotes\":[{\"urls\":[\"" + routeUrlOf("us_1") + "\"]}]}}";
+
+        Decision decision = decide(reporting(withoutUs(), settings), anyPlan(), "restore");
+
+        assertThat(decision.rule()).isEqualTo(DecisionRule.TOPOLOGY_DIFFERS);
+    }
+
+    @Test
+    void anUndeclaredPeerInPlaceOfADeclaredServerIsInferredToBeRenamed() {
+        Decision decision = decide(renamedUs3(), anyPlan(), "restore", "readmit");
+
+        assertThat(decision.rule()).isEqualTo(DecisionRule.TOPOLOGY_DIFFERS);
+        assertThat(evidenceOf(decision)).contains(Kind.UNDECLARED_SERVERS, Kind.RENAME_INFERRED);
+    }
+
+    @Test
+    void aRenameInAShrunkenMetaGroupIsOnlyAssumedWithoutReportedSettings() {
+        World world = withoutUs().started("old_1").counting(4, "emea_1", "emea_2", "emea_3", "old_1");
+
+        assertThat(evidenceOf(decide(world, anyPlan()))).contains(Kind.RENAME_ASSUMED);
+        assertThat(evidenceOf(decide(reporting(world, ROUTES_TO_NOBODY), anyPlan())))
+                .doesNotContain(Kind.RENAME_ASSUMED, Kind.RENAME_INFERRED);
+    }
+
+    @Test
+    void aFindingNamesAtMostTenSubjects() {
+        List<String> streams = IntStream.range(0, 25).mapToObj(i -> "s" + i).toList();
+
+        assertThat(new Finding(Kind.STREAMS_WITHOUT_QUORUM, streams).describe()).endsWith("s9 and 15 more");
+    }
+
+    private static World staleLeader() {
+        World world = World.healthy();
+        world.stream("foo").leader = "us_1";
+        world.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
+        world.stream("foo").behind.add("emea_1");
+        return world;
+    }
+
+    private static World streamLackingAPeer() {
+        return World.healthy().with("short", new World.Stream("emea_1", "us_1"));
+    }
+
+    private static World justStarted() {
+        World world = World.healthy().counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        world.server("us_3").links = new Links("2026-01-01T00:00:30Z", List.of(), List.of(), null, null, 0, List.of());
+        return world;
+    }
+
+    private static World unfinishedRecovery() {
+        World world = World.healthy().killed(US).counting(3, "emea_1", "emea_2", "emea_3");
+        world.stream("foo").leader = null;
+        return world;
+    }
+
+    private static World withoutUs() {
+        return World.healthy()
+                .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
+                .killed(US)
+                .counting(3, "emea_1", "emea_2", "emea_3");
+    }
+
+    private static World renamedUs3() {
+        return World.healthy()
+                .killed("us_3")
+                .started("old_3")
+                .counting(6, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "old_3");
+    }
+
+    private static World interruptedUpgrade() {
+        World world = World.healthy();
+        world.server("us_1").version = "2.10.29";
+        return world;
+    }
+
+    private static World reporting(World world, String settings) {
+        world.server("emea_1").settings = settings;
+        return world;
+    }
+
+    private static String routeUrlOf(String server) {
+        return "nats://"
+                + World.TOPOLOGY
+                        .backbone()
+                        .server(new ServerName(server))
+                        .orElseThrow()
+                        .route();
+    }
+
+    private static ClusterSnapshot standaloneServer() {
+        ServerState server = World.healthy().look().servers().get(0);
+        var alone = new ServerState(
+                server.name(),
+                server.peer(),
+                server.version(),
+                "",
+                null,
+                server.site(),
+                server.tags(),
+                server.jetstream(),
+                new ServerState.Now("N1", "2026-01-01T00:00:00Z", null, null, 0, 0));
+        var noGroup = new MetaGroup(0, List.of(), new MetaGroup.Now(null, List.of()));
+        return new ClusterSnapshot("", null, List.of(alone), noGroup, List.of(), List.of());
+    }
+
+    /** All six servers of this cluster run, and none of the seven in the connected one. */
+    private static Decision decideWithoutConnectedCluster() {
+        ResolvedTopology topology =
+                Topologies.resolve(Topologies.STRETCH.replaceAll("cluster: 42(\\d\\d)", "cluster: 42$1, gateway: 72$1")
+                        + "gateway: { clusters: [{ name: B, hosts: [\"10.1.0.1:7222\"] }] }\n");
+        World world = World.healthy().leaderless().counting(13, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
+        return decide(topology, world.look(), NOTHING);
+    }
+
+    private static Example example(Decision decision, String answer, Kind... evidence) {
+        return new Example(decision, answer, List.of(evidence));
+    }
+
+    private static Decision decide(World world, String... plannable) {
+        return decide(world, NOTHING, plannable);
+    }
+
+    private static Decision decide(World world, PlanResult change, String... plannable) {
+        return decide(World.TOPOLOGY, world.look(), change, plannable);
+    }
+
+    /**
+     * Applies the table with a stub planner.
+     *
+     * @param change the result of planning the change of the topology
+     * @param plannable the scenarios that have a plan; for all others, there is nothing to do
+     */
+    private static Decision decide(
+            ResolvedTopology topology, ClusterSnapshot snapshot, PlanResult change, String... plannable) {
+        return new ScenarioSelector(
+                        inputOf(topology, snapshot),
+                        (input, scenario) -> List.of(plannable).contains(scenario.word()) ? anyPlan() : NOTHING,
+                        () -> change)
+                .decide();
+    }
+
+    private static PlanInput inputOf(ResolvedTopology topology, ClusterSnapshot snapshot) {
+        return new PlanInput(topology, LostSite.SOURCE, snapshot, "sha256:s", null);
+    }
+
+    private static PlanResult anyPlan() {
+        return new PlanResult.Planned(
+                Plan.empty(inputOf(World.TOPOLOGY, World.healthy().look()), "stub"));
+    }
+
+    private static PlanResult refusal(Reason reason) {
+        return new PlanResult.Refused(List.of(new Refusal(reason, "stub", "stub")));
+    }
+
+    private static String answerOf(Decision decision) {
+        Recommendation recommendation = decision.recommendation();
+        if (recommendation instanceof Recommendation.Proposal) {
+            return decision.attempts().get(decision.attempts().size() - 1).scenario();
+        }
+        if (recommendation instanceof PlanResult.Refused refused) {
+            return refused.reasons().get(0).reason().name();
+        }
+        return recommendation instanceof Recommendation.LossQuestion ? "question" : "nothing";
+    }
+
+    private static List<Kind> evidenceOf(Decision decision) {
+        return decision.evidence().stream().map(Finding::kind).toList();
+    }
+}
