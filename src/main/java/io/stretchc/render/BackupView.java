@@ -1,16 +1,14 @@
 package io.stretchc.render;
 
-import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,16 +26,13 @@ public record BackupView(List<Line> lines) {
 
     private record Document(
             @JsonProperty("complete") boolean complete,
-            @JsonProperty("streams") List<StreamJson> streams) {}
-
-    private sealed interface StreamJson {}
+            @JsonProperty("streams") List<ObjectNode> streams) {}
 
     private record FailedStreamJson(
             @JsonProperty("account") String account,
             @JsonProperty("stream") String stream,
             @JsonProperty("outcome") String outcome,
-            @JsonProperty("why") String reason)
-            implements StreamJson {}
+            @JsonProperty("why") String reason) {}
 
     /** A stream that has a backup. The name of each file of the backup is a further key, with its hash as the value. */
     private record SavedStreamJson(
@@ -49,9 +44,7 @@ public record BackupView(List<Line> lines) {
             @JsonProperty("first_sequence") long firstSequence,
             @JsonProperty("last_sequence") long lastSequence,
             @JsonProperty("consumers") int consumers,
-            @JsonProperty("unreachable_consumers") Optional<List<String>> unreachableConsumers,
-            @JsonAnyGetter Map<String, String> hashByFileName)
-            implements StreamJson {}
+            @JsonProperty("unreachable_consumers") Optional<List<String>> unreachableConsumers) {}
 
     /** Returns whether every stream was backed up with the positions of all its listed consumers. */
     public boolean complete() {
@@ -109,14 +102,12 @@ public record BackupView(List<Line> lines) {
                 new Document(complete(), lines.stream().map(BackupView::toJson).toList()));
     }
 
-    private static StreamJson toJson(Line line) {
+    private static ObjectNode toJson(Line line) {
         if (line.outcome() instanceof Outcome.Failed failed) {
-            return new FailedStreamJson(line.account(), line.stream(), "missing", failed.why());
+            return JsonResult.toTree(new FailedStreamJson(line.account(), line.stream(), "missing", failed.why()));
         }
         BackupManifest manifest = Objects.requireNonNull(line.outcome().manifest());
-        var hashByFileName = new LinkedHashMap<String, String>();
-        manifest.files().forEach(file -> hashByFileName.put(file.name(), file.sha256()));
-        return new SavedStreamJson(
+        ObjectNode json = JsonResult.toTree(new SavedStreamJson(
                 line.account(),
                 line.stream(),
                 line.outcome() instanceof Outcome.Made ? "made" : "unchanged",
@@ -125,8 +116,9 @@ public record BackupView(List<Line> lines) {
                 manifest.state().firstSequence(),
                 manifest.state().lastSequence(),
                 manifest.consumers().size(),
-                Optional.of(manifest.unreachableConsumers()).filter(names -> !names.isEmpty()),
-                hashByFileName);
+                Optional.of(manifest.unreachableConsumers()).filter(names -> !names.isEmpty())));
+        manifest.files().forEach(file -> json.put(file.name(), file.sha256()));
+        return json;
     }
 
     // REMOVE: ByteSizes.format

@@ -74,7 +74,9 @@ final class DiffDescriptions {
         };
     }
 
-    /** Returns a sentence with the number of streams for each kind of change, after a space; empty if no stream changes. */
+    /**
+     * Returns a sentence with the number of streams for each kind of change, after a space; empty if no stream changes.
+     */
     static String summarizeStreams(TopologyDiff diff) {
         List<StreamChange.Kind> kinds =
                 diff.streams().stream().map(StreamChange::kind).toList();
@@ -112,7 +114,9 @@ final class DiffDescriptions {
                 first.effect(), servers, haveIdenticalReasons ? first.reasons() : generalizeReasons(first));
     }
 
-    /** Returns the reasons of a single server with {@code {server}} in place of its name in values, as in a topology. */
+    /**
+     * Returns the reasons of a single server with {@code {server}} in place of its name in values, as in a topology.
+     */
     private static List<String> generalizeReasons(ServerRow row) {
         Pattern serverName = Pattern.compile(
                 "(?<![\\w-])" + Pattern.quote(row.servers().get(0).text()) + "(?![\\w-])");

@@ -44,7 +44,10 @@ record FindingGroup<T>(List<T> findings, Function<T, String> message) {
         return hasOthers() ? screen.paragraph(indent, indent, "the same: " + listOthers(label, limit)) : "";
     }
 
-    /** Lists up to {@code limit} findings after the first, each with its label and the names in which its message differs. */
+    /**
+     * Lists up to {@code limit} findings after the first, each with its label and the names in which its message
+     * differs.
+     */
     String listOthers(Function<T, String> label, int limit) {
         List<String> firstNames = quotedNames(first());
         List<String> others = findings.stream()

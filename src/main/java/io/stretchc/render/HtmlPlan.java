@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Renders a plan as a self-contained HTML page for screens and for print: the command and its duration, the loss report,
- * the steps, and a diagram of the servers.
+ * Renders a plan as a self-contained HTML page for screens and for print: the command and its duration, the loss
+ * report, the steps, and a diagram of the servers.
  */
 public final class HtmlPlan {
     private HtmlPlan() {}

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The template of a self-contained HTML page. The page refers to no other resource and runs no script, and its content
- * security policy allows only its own style sheet, by hash. Every variable is escaped, and none is evaluated as a template.
+ * security policy allows only its own style sheet, by hash. Every variable is escaped, and none is evaluated as a
+ * template.
  */
 public final class HtmlTemplate {
     private final Template page;

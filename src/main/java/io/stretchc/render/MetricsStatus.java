@@ -79,7 +79,8 @@ public final class MetricsStatus {
     /**
      * Renders all metrics.
      *
-     * @param backedUpUntil for each stream, the time up to which a backup has its messages; empty without {@code --backups}
+     * @param backedUpUntil for each stream, the time up to which a backup has its messages; empty without
+     *     {@code --backups}
      * @param observedAt when the cluster was observed, or null if that is unknown, as for a snapshot file
      */
     public static String render(

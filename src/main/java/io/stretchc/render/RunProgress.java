@@ -13,8 +13,8 @@ final class RunProgress {
     private RunProgress() {}
 
     /**
-     * Returns the combined state of the steps, or null if the view shows no run. A stop at any step wins, a mix of done and
-     * skipped steps counts as skipped, and any other mix counts as running.
+     * Returns the combined state of the steps, or null if the view shows no run. A stop at any step wins, a mix of done
+     * and skipped steps counts as skipped, and any other mix counts as running.
      */
     static @Nullable StepState combinedState(List<Step> steps, PlanView view) {
         if (view.states() == null) {

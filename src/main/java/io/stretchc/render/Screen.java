@@ -59,7 +59,9 @@ public record Screen(int columns, boolean colour) {
         return text.endsWith("\n") ? wrapped + "\n" : wrapped;
     }
 
-    /** Reflows the paragraphs and bullets of a page that was written for 90 columns. Indented examples stay as they are. */
+    /**
+     * Reflows the paragraphs and bullets of a page that was written for 90 columns. Indented examples stay as they are.
+     */
     public String page(String text) {
         if (!isTerminal()) {
             return text;
@@ -163,8 +165,8 @@ public record Screen(int columns, boolean colour) {
     }
 
     /**
-     * Returns the index after the word that begins at {@code start}. On a terminal, a command counts as one word so that it
-     * can be copied: either in backticks, or as the rest of the line.
+     * Returns the index after the word that begins at {@code start}. On a terminal, a command counts as one word so
+     * that it can be copied: either in backticks, or as the rest of the line.
      */
     private int findWordEnd(String text, int start) {
         if (!isTerminal()) {

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Derives from a plan which servers exist and what happens to them, for the diagrams of an HTML plan.
  *
  * <p>The conditions of the first step say which servers are reachable and which must not be. The later steps say which
- * are started, removed and stopped. Only the topology knows the site of every server; without it, all servers outside the
- * plan's subject are drawn together.
+ * are started, removed and stopped. Only the topology knows the site of every server; without it, all servers outside
+ * the plan's subject are drawn together.
  */
 final class ServerOutcomes {
     /** The state in which a server is drawn. The wire name is its CSS class. */

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Renders a plan as a runbook for a POSIX shell and the {@code nats} CLI. Each step runs as in {@code apply}: unless its
- * result already holds, the preconditions are checked and the action is performed; then the postconditions are checked.
- * The operator is asked for every action and condition that the CLI cannot handle.
+ * Renders a plan as a runbook for a POSIX shell and the {@code nats} CLI. Each step runs as in {@code apply}: unless
+ * its result already holds, the preconditions are checked and the action is performed; then the postconditions are
+ * checked. The operator is asked for every action and condition that the CLI cannot handle.
  */
 public final class ShellPlan {
     private final Plan plan;

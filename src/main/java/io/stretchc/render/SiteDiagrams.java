@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Lays out one diagram for each site of an HTML plan, with the servers in two columns. The template draws them. Sizes are
- * in pixels, chosen for the width of a phone.
+ * Lays out one diagram for each site of an HTML plan, with the servers in two columns. The template draws them. Sizes
+ * are in pixels, chosen for the width of a phone.
  */
 final class SiteDiagrams {
     private static final int COLUMNS = 2;

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Consecutive steps that repeat one round of up to four steps for one server or stream after another. Renderers show the
- * first round in full, and only name the servers or streams of the others.
+ * Consecutive steps that repeat one round of up to four steps for one server or stream after another. Renderers show
+ * the first round in full, and only name the servers or streams of the others.
  *
  * @param firstNumber the number of the first step in the plan, counted from 1
  * @param roundLength the number of steps for each server or stream
@@ -43,8 +43,8 @@ record StepGroup(int firstNumber, int roundLength, List<Step> steps) {
     }
 
     /**
-     * Returns a value that is equal for steps that differ only in names and numbers. Of such steps, only the first is shown
-     * with its reason, conditions and undo.
+     * Returns a value that is equal for steps that differ only in names and numbers. Of such steps, only the first is
+     * shown with its reason, conditions and undo.
      */
     static Object similarityKey(Step step) {
         List<?> conditionKinds = Stream.concat(step.before().stream(), step.after().stream())
@@ -111,7 +111,9 @@ record StepGroup(int firstNumber, int roundLength, List<Step> steps) {
         return ofSingleStep(start + 1, steps.get(start));
     }
 
-    /** Returns whether the step at the index does for the subject of its round what the first round does for its own. */
+    /**
+     * Returns whether the step at the index does for the subject of its round what the first round does for its own.
+     */
     private static boolean repeatsFirstRound(Plan plan, int start, int roundLength, int index) {
         List<Step> steps = plan.steps();
         int offset = (index - start) % roundLength;
@@ -133,7 +135,10 @@ record StepGroup(int firstNumber, int roundLength, List<Step> steps) {
         return expectedTitle.equals(titleOf(step) + " ");
     }
 
-    /** Returns the title without the leading and trailing words that it shares with the other one. That leaves the names. */
+    /**
+     * Returns the title without the leading and trailing words that it shares with the other one. That leaves the
+     * names.
+     */
     private static String findDifferingWords(String title, String otherTitle) {
         List<String> words = List.of(title.split(" ", -1));
         List<String> otherWords = List.of(otherTitle.split(" ", -1));

@@ -10,7 +10,9 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonResult;
 import java.util.List;
 
-/** Renders the results of {@code ok-to-stop}: whether servers can be stopped, and how far restarted ones have caught up. */
+/**
+ * Renders the results of {@code ok-to-stop}: whether servers can be stopped, and how far restarted ones have caught up.
+ */
 public final class StopView {
     private static final int MAX_OBSTACLES = 20;
 

@@ -50,7 +50,9 @@ final class SurvivalDescriptions {
                 : List.of("Loss", "Meta group", "Streams", "Recovery");
     }
 
-    /** Returns a row for each loss. Single servers whose loss has the same effect share a row, to keep the table short. */
+    /**
+     * Returns a row for each loss. Single servers whose loss has the same effect share a row, to keep the table short.
+     */
     static List<List<String>> lossRows(SurvivalTable table) {
         var rows = new ArrayList<List<String>>();
         for (List<SurvivalTable.Row> losses : Grouping.byKey(table.losses(), row -> groupingKey(row, table))) {
@@ -82,7 +84,10 @@ final class SurvivalDescriptions {
         return cells;
     }
 
-    /** Returns a row for each set of Raft groups with the same peers: their names, the peers, and the losses that stop them. */
+    /**
+     * Returns a row for each set of Raft groups with the same peers: their names, the peers, and the losses that stop
+     * them.
+     */
     static List<List<String>> groupRows(SurvivalTable table) {
         return table.breaking().stream()
                 .filter(breaking -> breaking.group().size() > 0)

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Draws a topology as an SVG image without scripts or external references. From top to bottom it shows the clusters
- * behind gateways, the sites with their servers, the leaf clusters, and the placements. Each server names the placements
- * that it matches. Sizes are in pixels.
+ * behind gateways, the sites with their servers, the leaf clusters, and the placements. Each server names the
+ * placements that it matches. Sizes are in pixels.
  */
 public final class SvgGraph {
     private static final int COLUMN_WIDTH = 230;
@@ -96,7 +96,9 @@ public final class SvgGraph {
         }
     }
 
-    /** The height of a frame is known only after its content, so the frame is inserted before it, to be painted first. */
+    /**
+     * The height of a frame is known only after its content, so the frame is inserted before it, to be painted first.
+     */
     private void drawCluster() {
         int top = nextY;
         int frameOffset = body.length();

@@ -52,7 +52,9 @@ public record TextDiagnostics(Map<String, List<String>> sources, Screen screen) 
         return screen.lines(headline) + excerpt + screen.lines(notes.toString());
     }
 
-    /** Returns the line of the diagnostic, unless it is blank, too long, or contains a control character or a secret. */
+    /**
+     * Returns the line of the diagnostic, unless it is blank, too long, or contains a control character or a secret.
+     */
     private Optional<String> findSourceLine(Diagnostic diagnostic) {
         List<String> lines = sources.getOrDefault(diagnostic.file(), List.of());
         int index = diagnostic.span().line() - 1;

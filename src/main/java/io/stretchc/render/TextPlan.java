@@ -120,7 +120,8 @@ public record TextPlan(Screen screen, TextLines text) {
     /**
      * Adds the steps of a group one by one. A step that is similar to an earlier one refers to it for its details.
      *
-     * @param firstNumberByKey the number of the first step with each {@link StepGroup#similarityKey}; this method adds to it
+     * @param firstNumberByKey the number of the first step with each {@link StepGroup#similarityKey}; this method adds
+     *     to it
      */
     private void addEachStep(StepGroup group, PlanView view, Map<Object, Integer> firstNumberByKey) {
         int number = group.firstNumber();

@@ -18,7 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Renders the status of a cluster for a terminal: its state, sites and servers, the stream problems, and what to do. */
+/**
+ * Renders the status of a cluster for a terminal: its state, sites and servers, the stream problems, and what to do.
+ */
 public record TextStatus(Screen screen) {
     private static final int MAX_PROBLEM_GROUPS = 20;
     private static final int MAX_WARNINGS = 12;

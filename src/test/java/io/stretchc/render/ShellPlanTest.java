@@ -35,8 +35,8 @@ class ShellPlanTest {
     private static final int EXIT_STOPPED = 5;
 
     /**
-     * The fake CLI. The servers in {@code UP} are reachable. {@code LEADER} claims to lead a meta group of {@code SIZE} peers,
-     * and lists {@code OTHERS} as its followers.
+     * The fake CLI. The servers in {@code UP} are reachable. {@code LEADER} claims to lead a meta group of {@code SIZE}
+     * peers, and lists {@code OTHERS} as its followers.
      */
     private static final String FAKE_NATS = """
             #!/bin/sh

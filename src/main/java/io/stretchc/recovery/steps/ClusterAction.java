@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /** An action that changes the meta group or checks the entire cluster. */
 public sealed interface ClusterAction extends Action {
     /**
-     * Checks that the reachable servers form one cluster with at most one meta leader, and that no server of a lost site is
-     * among them. Changes nothing.
+     * Checks that the reachable servers form one cluster with at most one meta leader, and that no server of a lost
+     * site is among them. Changes nothing.
      */
     @JsonTypeName("take_census")
     record TakeCensus(
@@ -55,8 +55,8 @@ public sealed interface ClusterAction extends Action {
     }
 
     /**
-     * Requires the operator to confirm that a site is permanently lost or fenced. No observation can tell a lost site from a
-     * partitioned one.
+     * Requires the operator to confirm that a site is permanently lost or fenced. No observation can tell a lost site
+     * from a partitioned one.
      */
     @JsonTypeName("attest_lost")
     record AttestLost(@JsonProperty("site") SiteName site) implements ClusterAction {
@@ -168,7 +168,9 @@ public sealed interface ClusterAction extends Action {
         }
     }
 
-    /** Waits until no server has a lowered quorum. A {@link RescueQuorum} expires five minutes after the request (2.15). */
+    /**
+     * Waits until no server has a lowered quorum. A {@link RescueQuorum} expires five minutes after the request (2.15).
+     */
     @JsonTypeName("await_natural_quorum")
     record AwaitNaturalQuorum() implements ClusterAction {
         @Override
@@ -217,8 +219,8 @@ public sealed interface ClusterAction extends Action {
     }
 
     /**
-     * Removes a server from the meta group ({@code SERVER.REMOVE}). Up to 2.10.27, a server with that name never rejoins by
-     * itself.
+     * Removes a server from the meta group ({@code SERVER.REMOVE}). Up to 2.10.27, a server with that name never
+     * rejoins by itself.
      */
     @JsonTypeName("remove_peer")
     record RemovePeer(@JsonProperty("server") ServerName server) implements ClusterAction {
@@ -278,8 +280,8 @@ public sealed interface ClusterAction extends Action {
     }
 
     /**
-     * Makes the meta leader step down until one of the preferred servers leads. Since 2.11 the request names one of them. On
-     * older versions it is repeated a limited number of times.
+     * Makes the meta leader step down until one of the preferred servers leads. Since 2.11 the request names one of
+     * them. On older versions it is repeated a limited number of times.
      */
     @JsonTypeName("move_meta_leader")
     record MoveMetaLeader(@JsonProperty("preferred") List<ServerName> preferred) implements ClusterAction {

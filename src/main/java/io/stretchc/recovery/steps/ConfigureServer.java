@@ -29,7 +29,9 @@ public record ConfigureServer(
         @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags,
         @JsonProperty("restart") boolean restart)
         implements Action.OnServer {
-    /** The placeholder for the server id in the reload command. The id changes at every start, so no plan contains it. */
+    /**
+     * The placeholder for the server id in the reload command. The id changes at every start, so no plan contains it.
+     */
     public static final String ID = ReloadInstructions.SERVER_ID;
 
     /** Returns the manual instructions of a reload step with the server id in place of {@link #ID}. */

@@ -14,8 +14,8 @@ import java.util.List;
 public sealed interface MetaCondition extends Condition {
     /**
      * One server claims to be the meta leader, and a quorum of peers is reachable. Neither report is enough alone:
-     * followers name a dead leader for more than 20 s (2.10 to 2.14), and a leader that has lost its followers still claims
-     * to lead for 10 to 20 s (2.10.27, 2.15.1).
+     * followers name a dead leader for more than 20 s (2.10 to 2.14), and a leader that has lost its followers still
+     * claims to lead for 10 to 20 s (2.10.27, 2.15.1).
      */
     @JsonTypeName("meta_led")
     record MetaLed() implements MetaCondition {
@@ -45,8 +45,8 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /**
-     * No reachable server claims to be the meta leader. A leader that has lost its quorum keeps the claim for up to 20 s
-     * (2.10.27, 2.15.1).
+     * No reachable server claims to be the meta leader. A leader that has lost its quorum keeps the claim for up to 20
+     * s (2.10.27, 2.15.1).
      */
     @JsonTypeName("nobody_leads")
     record NobodyLeads() implements MetaCondition {
@@ -74,9 +74,9 @@ public sealed interface MetaCondition extends Condition {
     /**
      * The servers have written all entries of the meta log to a Raft snapshot, which each does once a minute.
      *
-     * <p>An empty server that gets a stream assignment from the log, and not from a snapshot, treats the stream as new. If
-     * the server that has the messages stalls for some seconds, the empty servers then elect a stream leader without it
-     * (2.12.15).
+     * <p>An empty server that gets a stream assignment from the log, and not from a snapshot, treats the stream as new.
+     * If the server that has the messages stalls for some seconds, the empty servers then elect a stream leader without
+     * it (2.12.15).
      */
     @JsonTypeName("meta_saved")
     record MetaSaved(@JsonProperty("servers") List<ServerName> servers) implements MetaCondition, Condition.OfServers {
@@ -102,8 +102,8 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /**
-     * No server claims to be the meta leader or names another one as leader. A server that names one refuses a rescue with
-     * {@code raft: leader is known} (2.15).
+     * No server claims to be the meta leader or names another one as leader. A server that names one refuses a rescue
+     * with {@code raft: leader is known} (2.15).
      */
     @JsonTypeName("no_meta_leader")
     record NoMetaLeader() implements MetaCondition {
@@ -243,8 +243,8 @@ public sealed interface MetaCondition extends Condition {
     }
 
     /**
-     * The meta leader reports the servers as offline, or does not list them. After a SIGKILL it considers a server online
-     * for 150 to 240 s, and would keep the dead replica of a stream that is scaled down (2.10.27).
+     * The meta leader reports the servers as offline, or does not list them. After a SIGKILL it considers a server
+     * online for 150 to 240 s, and would keep the dead replica of a stream that is scaled down (2.10.27).
      */
     @JsonTypeName("known_dead")
     record KnownDead(@JsonProperty("servers") List<ServerName> servers) implements MetaCondition, Condition.OfServers {
@@ -313,8 +313,8 @@ public sealed interface MetaCondition extends Condition {
         }
 
         /**
-         * Returns whether the stream keeps a quorum of reachable, current replicas without the server. Where it cannot, all its
-         * other replicas must be reachable and current.
+         * Returns whether the stream keeps a quorum of reachable, current replicas without the server. Where it cannot,
+         * all its other replicas must be reachable and current.
          */
         public boolean keeps(ClusterSnapshot snapshot, StreamState stream) {
             return RestartSafety.of(snapshot, server).hasEnoughCurrentReplicas(stream);

@@ -11,7 +11,9 @@ import java.util.regex.Pattern;
  * recognised.
  */
 public final class ReloadInstructions {
-    /** The placeholder for the server id in the reload request. The id changes at every start, so no plan contains it. */
+    /**
+     * The placeholder for the server id in the reload request. The id changes at every start, so no plan contains it.
+     */
     static final String SERVER_ID = "SERVER_ID";
 
     /** The subject of the reload request, with the placeholder for the server id. */

@@ -34,8 +34,8 @@ public enum Repair {
             "another server leads the stream",
             "elect a leader again"),
     /**
-     * Scales a stream down to its peers and back up. The meta leader does not replace a replica that was removed before it
-     * knew of a suitable server (2.12.15).
+     * Scales a stream down to its peers and back up. The meta leader does not replace a replica that was removed before
+     * it knew of a suitable server (2.12.15).
      */
     REFILL(
             Duration.ofSeconds(15),
@@ -43,9 +43,9 @@ public enum Repair {
             "it is scaled to its members, and back",
             "scale a stream or consumer, and back"),
     /**
-     * Forces elections in a group whose Raft term is lower than the one that the meta leader knows. The group gets no new
-     * peer until its term has caught up. This happened after all former peers had lost their disks, one of them twice
-     * (2.15.3).
+     * Forces elections in a group whose Raft term is lower than the one that the meta leader knows. The group gets no
+     * new peer until its term has caught up. This happened after all former peers had lost their disks, one of them
+     * twice (2.15.3).
      */
     ELECT_ANEW(
             Duration.ofSeconds(5),
@@ -53,9 +53,9 @@ public enum Repair {
             "it is elected again",
             "elect a leader again"),
     /**
-     * Sends the configuration of a leaderless stream again, which tells its peers about each other. The leader of a moving
-     * stream can hand over before the new peers know each other. They then count only the votes of former peers, and for
-     * minutes keep the one that could win from standing for election (2.12.15).
+     * Sends the configuration of a leaderless stream again, which tells its peers about each other. The leader of a
+     * moving stream can hand over before the new peers know each other. They then count only the votes of former peers,
+     * and for minutes keep the one that could win from standing for election (2.12.15).
      */
     TELL_MEMBERS(
             Duration.ofSeconds(10),
@@ -63,8 +63,8 @@ public enum Repair {
             "its settings are sent once more, which tells them who its members are",
             "send the settings of a stream again"),
     /**
-     * Transfers the leadership of a moving stream to one of its new peers. A distant leader always sees the new peers some
-     * entries behind, and therefore never drops the former ones.
+     * Transfers the leadership of a moving stream to one of its new peers. A distant leader always sees the new peers
+     * some entries behind, and therefore never drops the former ones.
      */
     LEAD_ELSEWHERE(
             Duration.ofSeconds(5),
@@ -80,7 +80,9 @@ public enum Repair {
             "enough members of a consumer answer, and none leads it, or it lacks replicas",
             "it is scaled to one replica, and back",
             "scale a stream or consumer, and back"),
-    /** Removes a server again. A removed server that keeps running rejoins the meta group after 53 to 301 s (2.15.1). */
+    /**
+     * Removes a server again. A removed server that keeps running rejoins the meta group after 53 to 301 s (2.15.1).
+     */
     REMOVE_AGAIN(Duration.ZERO, "a removed server is a member again", "it is removed again", "remove a server again"),
     /** Requests another rescue. A rescue expires after five minutes, on each server separately (2.15). */
     RESCUE_AGAIN(

@@ -26,7 +26,10 @@ public final class ReplicationTimeout {
         return EMPTY_STREAM_TIMEOUT.plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND);
     }
 
-    /** Returns the size in bytes for which {@link #forStreamSize} gives this timeout, rounded down to a multiple of 2 MB. */
+    /**
+     * Returns the size in bytes for which {@link #forStreamSize} gives this timeout, rounded down to a multiple of 2
+     * MB.
+     */
     public static long estimateStreamSize(Duration timeout) {
         return timeout.minus(EMPTY_STREAM_TIMEOUT).toSeconds() * SLOWEST_BYTES_PER_SECOND;
     }

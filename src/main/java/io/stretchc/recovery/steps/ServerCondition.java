@@ -191,7 +191,10 @@ public sealed interface ServerCondition extends Condition {
         }
     }
 
-    /** The server is a reachable member of the cluster with JetStream disabled, as after its removal from the meta group. */
+    /**
+     * The server is a reachable member of the cluster with JetStream disabled, as after its removal from the meta
+     * group.
+     */
     @JsonTypeName("switched_off")
     record SwitchedOff(@JsonProperty("server") ServerName server) implements ServerCondition {
         @Override

@@ -74,8 +74,8 @@ public sealed interface StreamAction extends Action {
     }
 
     /**
-     * Changes only the number of replicas of a stream ({@code STREAM.UPDATE}). Scaling down keeps the replicas that run.
-     * Scaling up makes the meta leader add servers that have the stream's tags.
+     * Changes only the number of replicas of a stream ({@code STREAM.UPDATE}). Scaling down keeps the replicas that
+     * run. Scaling up makes the meta leader add servers that have the stream's tags.
      */
     @JsonTypeName("scale_stream")
     record ScaleStream(
@@ -145,8 +145,8 @@ public sealed interface StreamAction extends Action {
      * covers these settings, so the step is never skipped.
      *
      * @param settings the fields of the JetStream API that change, such as {@code max_age}
-     * @param changes the old and new value of each setting; the old value is a precondition. Plans of older stretchc versions
-     *     record none, and their step takes the new values from the topology
+     * @param changes the old and new value of each setting; the old value is a precondition. Plans of older stretchc
+     *     versions record none, and their step takes the new values from the topology
      */
     @JsonTypeName("edit_stream")
     record EditStream(
@@ -274,7 +274,9 @@ public sealed interface StreamAction extends Action {
         }
     }
 
-    /** Deletes a stream that has no surviving replica, and creates it empty, with its configuration and the given tags. */
+    /**
+     * Deletes a stream that has no surviving replica, and creates it empty, with its configuration and the given tags.
+     */
     @JsonTypeName("recreate_stream")
     record RecreateStream(
             StreamId stream,
@@ -393,11 +395,11 @@ public sealed interface StreamAction extends Action {
     }
 
     /**
-     * Removes a peer from a stream and its consumers ({@code STREAM.PEER.REMOVE}). The meta leader replaces the peer with
-     * another server that has the stream's tags.
+     * Removes a peer from a stream and its consumers ({@code STREAM.PEER.REMOVE}). The meta leader replaces the peer
+     * with another server that has the stream's tags.
      *
-     * <p>If there is no such server, the reply is 503/10075 and nothing changes (2.10.27 to 2.15.1). 2.9.10 removes the peer
-     * regardless, and so does 2.12.15 when the meta leader is a peer of the stream.
+     * <p>If there is no such server, the reply is 503/10075 and nothing changes (2.10.27 to 2.15.1). 2.9.10 removes the
+     * peer regardless, and so does 2.12.15 when the meta leader is a peer of the stream.
      *
      * @param peer the peer id
      * @param server the server name of the peer, or null if it is unknown
@@ -443,9 +445,9 @@ public sealed interface StreamAction extends Action {
     }
 
     /**
-     * Makes the leaders of the streams that mirror or source a stream step down, so that their successors reconnect to it. A
-     * leader that still addresses the stream's former servers needs up to 19 s to notice (2.10.27 to 2.15.3). The action
-     * has no observable effect on its own stream.
+     * Makes the leaders of the streams that mirror or source a stream step down, so that their successors reconnect to
+     * it. A leader that still addresses the stream's former servers needs up to 19 s to notice (2.10.27 to 2.15.3). The
+     * action has no observable effect on its own stream.
      *
      * @param stream the origin stream, or a mirror or sourcing stream that must reconnect itself
      * @param copying the names of the mirrors and sourcing streams, which are in the account of {@code stream}

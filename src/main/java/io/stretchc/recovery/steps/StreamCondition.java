@@ -33,7 +33,8 @@ public sealed interface StreamCondition extends Condition {
     }
 
     /**
-     * The server is reachable, and its replica has reached the sequence. A quorum must not be forced without that replica.
+     * The server is reachable, and its replica has reached the sequence. A quorum must not be forced without that
+     * replica.
      */
     @JsonTypeName("copy_held")
     record CopyHeld(
@@ -46,7 +47,10 @@ public sealed interface StreamCondition extends Condition {
             return new Answering(List.of(server)).holds(snapshot) && hasReachedSequence(state, server, lastSequence);
         }
 
-        /** Waiting is pointless if the server is up without the messages, and the stream has no leader that could send them. */
+        /**
+         * Waiting is pointless if the server is up without the messages, and the stream has no leader that could send
+         * them.
+         */
         @Override
         public boolean hopeless(ClusterSnapshot snapshot) {
             boolean isUp = snapshot.server(server)
@@ -74,7 +78,9 @@ public sealed interface StreamCondition extends Condition {
         }
     }
 
-    /** No reachable server has a message of the stream, or ever had one. All of them must have reported their streams. */
+    /**
+     * No reachable server has a message of the stream, or ever had one. All of them must have reported their streams.
+     */
     @JsonTypeName("nothing_held")
     record NothingHeld(StreamId stream) implements StreamCondition {
         @Override
@@ -162,8 +168,9 @@ public sealed interface StreamCondition extends Condition {
     }
 
     /**
-     * The stream has a leader and exactly this number of replicas, all of which are reachable, current and have reached the
-     * sequence. Sequences are compared, not message counts, because limits and work queues remove messages legitimately.
+     * The stream has a leader and exactly this number of replicas, all of which are reachable, current and have reached
+     * the sequence. Sequences are compared, not message counts, because limits and work queues remove messages
+     * legitimately.
      *
      * <p>Every durable consumer must also have a leader, all its replicas, and none that lags. A lagging replica would
      * reset the consumer when the others leave.
@@ -212,8 +219,9 @@ public sealed interface StreamCondition extends Condition {
     }
 
     /**
-     * The stream has a leader and at least this number of reachable replicas, all of which are current and have reached the
-     * sequence. Plans use it instead of {@link StreamWhole} while the stream has a dead replica that is replaced next.
+     * The stream has a leader and at least this number of reachable replicas, all of which are current and have reached
+     * the sequence. Plans use it instead of {@link StreamWhole} while the stream has a dead replica that is replaced
+     * next.
      */
     @JsonTypeName("stream_current")
     record StreamCurrent(

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.steps;
 
 /**
- * A property of an {@link Action}. The planner, the simulator, the executor and the renderers test for traits instead of
- * testing for the class of an action.
+ * A property of an {@link Action}. The planner, the simulator, the executor and the renderers test for traits instead
+ * of testing for the class of an action.
  */
 public enum Trait {
     /** The action checks which servers are reachable, so every run of a plan repeats it. */
@@ -14,8 +14,8 @@ public enum Trait {
     /** After the action, servers that are unavailable can no longer rejoin with their data. */
     EXCLUDES_RETURN,
     /**
-     * The action overrides unreachable servers, which may be alive but partitioned: it gives the other servers a quorum,
-     * or discards data that only the unreachable ones hold.
+     * The action overrides unreachable servers, which may be alive but partitioned: it gives the other servers a
+     * quorum, or discards data that only the unreachable ones hold.
      */
     FORCES,
     /** Like {@link #FORCES}, but only while the meta group has no leader. */

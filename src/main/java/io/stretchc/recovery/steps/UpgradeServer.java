@@ -19,8 +19,8 @@ import java.util.Set;
  *
  * @param from the version that the server runs before
  * @param to the version that the server runs afterwards
- * @param guarded whether the configuration gets {@value #FLAG}. Without that flag, a 2.15 server sends Raft entries that
- *     crash servers up to 2.12
+ * @param guarded whether the configuration gets {@value #FLAG}. Without that flag, a 2.15 server sends Raft entries
+ *     that crash servers up to 2.12
  */
 @JsonTypeName("upgrade_server")
 public record UpgradeServer(

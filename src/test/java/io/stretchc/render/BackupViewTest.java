@@ -1,0 +1,50 @@
+package io.stretchc.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.stretchc.backups.manifest.ArchiveFormat;
+import io.stretchc.backups.manifest.BackupManifest;
+import io.stretchc.backups.manifest.BackupManifest.Outcome;
+import io.stretchc.language.topology.ServerVersion;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class BackupViewTest {
+    @Test
+    void jsonHasTheFileHashesOfASavedStreamAndTheReasonForAMissingOne() throws Exception {
+        var view = new BackupView(List.of(
+                new BackupView.Line("APP", "c", new Outcome.Failed("no leader")),
+                new BackupView.Line("APP", "b", new Outcome.Unchanged(manifest(List.of("reader")))),
+                new BackupView.Line("APP", "a", new Outcome.Made(manifest(List.of())))));
+
+        JsonNode json = new ObjectMapper().readTree(view.json());
+
+        assertThat(json.path("complete").asBoolean()).isFalse();
+        assertThat(json.path("streams")).extracting(JsonNode::toString).containsExactly("""
+                        {"account":"APP","stream":"a","outcome":"made","taken":"1970-01-01T00:00:00Z","messages":3,\
+                        "first_sequence":1,"last_sequence":4,"consumers":0,"stream.tar.s2":"abc"}""", """
+                        {"account":"APP","stream":"b","outcome":"unchanged","taken":"1970-01-01T00:00:00Z",\
+                        "messages":3,"first_sequence":1,"last_sequence":4,"consumers":0,\
+                        "unreachable_consumers":["reader"],"stream.tar.s2":"abc"}""", """
+                        {"account":"APP","stream":"c","outcome":"missing","why":"no leader"}""");
+    }
+
+    private static BackupManifest manifest(List<String> unreachableConsumers) {
+        return new BackupManifest(
+                "APP",
+                "a",
+                "STRETCH",
+                new ServerVersion(2, 12, 15),
+                ArchiveFormat.TAR,
+                Instant.EPOCH,
+                new BackupManifest.State(3, 400, 1, 4),
+                "",
+                List.of(new BackupManifest.FileSum("stream.tar.s2", 1000, "abc")),
+                "{}",
+                List.of(),
+                unreachableConsumers);
+    }
+}
