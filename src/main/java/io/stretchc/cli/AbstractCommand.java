@@ -33,7 +33,11 @@ abstract class AbstractCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        Console console = ((StretchcCommand) rootSpec().userObject()).console();
+        var root = (StretchcCommand) rootSpec().userObject();
+        if (root.isVerbose()) {
+            DebugLogging.enable();
+        }
+        Console console = root.console();
         console.waits("`" + spec.qualifiedName() + "` is at work");
         return runAndReportErrors(console).number();
     }

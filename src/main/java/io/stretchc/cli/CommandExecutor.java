@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -25,11 +26,13 @@ final class CommandExecutor implements IExecutionStrategy {
 
     /** In {@code plan --lost us recover}, the option belongs to {@code plan}, and the subcommand would ignore it. */
     private static void rejectOptionsBeforeSubcommand(ParseResult parent) {
-        if (!parent.matchedOptions().isEmpty()) {
-            CommandSpec subcommand = parent.subcommand().commandSpec();
-            String option = parent.matchedOptions().get(0).longestName();
-            throw new ParameterException(
-                    subcommand.commandLine(), "Put `" + option + "` behind `" + subcommand.name() + "`.");
+        for (OptionSpec option : parent.matchedOptions()) {
+            if (!option.longestName().equals(DebugLogging.OPTION)) {
+                CommandSpec subcommand = parent.subcommand().commandSpec();
+                throw new ParameterException(
+                        subcommand.commandLine(),
+                        "Put `" + option.longestName() + "` behind `" + subcommand.name() + "`.");
+            }
         }
     }
 

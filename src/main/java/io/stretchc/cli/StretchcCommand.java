@@ -5,6 +5,7 @@ import io.stretchc.application.session.ExitCode;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** The top-level command. Subcommands inherit its options and its help settings, and are listed in this order. */
@@ -52,9 +53,19 @@ import picocli.CommandLine.ScopeType;
         })
 final class StretchcCommand extends AbstractCommand {
     private final Console console;
+    /** Is set by picocli before any command runs, wherever the option stands. */
+    @Option(
+            names = DebugLogging.OPTION,
+            scope = ScopeType.INHERIT,
+            description = "Log decisions, requests and driver commands to standard error.")
+    private boolean verbose;
 
     StretchcCommand(Console console) {
         this.console = console;
+    }
+
+    boolean isVerbose() {
+        return verbose;
     }
 
     Console console() {

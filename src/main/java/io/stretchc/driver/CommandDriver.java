@@ -37,6 +37,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Controls servers with the commands that the topology declares under {@code lifecycle}. A command is run as an
@@ -63,6 +65,7 @@ public record CommandDriver(
         Driver manualDriver,
         EmptyStoreConfirmation emptyStores)
         implements Driver {
+    private static final Logger LOG = LoggerFactory.getLogger(CommandDriver.class);
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(10);
 
     /** A store can have terabytes. */
@@ -349,6 +352,8 @@ public record CommandDriver(
         Map<String, String> environment = new ProcessBuilder().environment();
         var output = new CommandTranscript(environment, passwordVariables());
         String command = output.commandLine(words);
+        // The arguments are not logged, since they may contain a secret in a form that the transcript does not know.
+        LOG.debug("Running lifecycle.{} for {}", lifecycleCommand.key(), model.name());
         ProcessResult result =
                 new ProcessRunner(environment).run(words, Path.of("").toAbsolutePath(), timeout);
         return switch (result.ending()) {

@@ -28,6 +28,9 @@ class HandbookTest {
     private static final Path DOCS = Path.of("src/docs");
     private static final String MADE = "A test makes this page from the program, so do not edit it.\n";
     private static final Pattern LINK = Pattern.compile("(?<!`)\\[[^\\]\\n]+(?:\\n[^\\]\\n]+)?]\\(([^)\\s]+)\\)");
+    /** Every command has this option, so the page lists it only once. */
+    private static final String VERBOSE_OPTION = " +--verbose .*\n(?: {20,}.*\n)*";
+
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
     /** The options for the login, which many commands have. */
@@ -49,6 +52,9 @@ class HandbookTest {
             }
             page.append(("\n## stretchc " + String.join(" ", command)).stripTrailing())
                     .append("\n\n```text\n");
+            if (!command.isEmpty()) {
+                help = help.replaceFirst(VERBOSE_OPTION, "");
+            }
             page.append(help.replaceFirst("Usage: .*\n(?: +.*\n)*", "")
                     .replaceAll(" +-[hV], --(help|version) .*\n", "")
                     .replace("See [the login](#the-login).", "The options of \"The login\" below."));

@@ -36,6 +36,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the driver for a plan: that of the lab that runs the topology, or the one that its {@code lifecycle}
@@ -45,12 +47,14 @@ import java.util.stream.Stream;
  */
 record Drivers(
         Console console, ApplyOptions options, Plan plan, String planId, LiveTopology topology, Progress progress) {
+    private static final Logger LOG = LoggerFactory.getLogger(Drivers.class);
     /**
      * Chooses the driver and checks the remaining steps with it: announces manual steps, and refuses impossible ones.
      */
     Driver driver() throws ApplyFailure {
         var emptyStores = new EmptyStores(console, options, plan, progress);
         Driver driver = chooseDriver(emptyStores);
+        LOG.debug("Using {}", driver.getClass().getSimpleName());
         var manualStepsByReason = new TreeMap<String, List<String>>();
         for (Step step : plan.steps()) {
             if (progress.done(step.id()) || !step.action().is(NEEDS_DRIVER)) {

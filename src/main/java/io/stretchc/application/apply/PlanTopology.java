@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the topology that a plan was created from, by its name and hash. It searches the file that {@code --topology}
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * was created from. A resumed plan can also use the copy that its first run saved.
  */
 final class PlanTopology {
+    private static final Logger LOG = LoggerFactory.getLogger(PlanTopology.class);
     private final Console console;
     private final ApplyOptions options;
     private final Plan plan;
@@ -57,6 +60,7 @@ final class PlanTopology {
             boolean matches = expectedHash.isEmpty()
                     ? topology.topology().backbone().name().equals(plan.cluster())
                     : topology.hash().equals(expectedHash);
+            LOG.debug("Topology {} {} the plan", file, matches ? "matches" : "does not match");
             if (matches) {
                 foundFile = file;
                 if (file.equals(savedCopy())) {

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The connection options of a command, named as in the nats CLI. {@link LoginSearch} turns them into credentials.
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param accountContexts the name of a nats CLI context, by account
  */
 public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst, Map<String, String> accountContexts) {
+    private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
     /** No options, so that only the environment and the topology provide credentials. */
     public static final Connection NONE = new Connection(Map.of(), /* tlsFirst= */ false, Map.of());
 
@@ -70,7 +73,13 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
     /** Finds the credentials for the system account, and for as many other accounts as possible. */
     public Logins logins(Console console, @Nullable ResolvedTopology topology) throws CredentialsException {
         console.waits("the answers of the servers");
-        return new LoginSearch(this, console.environment(), topology).find(findLocalCluster(console, topology));
+        Logins logins =
+                new LoginSearch(this, console.environment(), topology).find(findLocalCluster(console, topology));
+        // Login.toString() shows the addresses and the kind of credentials, but no secret.
+        LOG.debug("System account: {}, from {}", logins.system(), logins.origin());
+        logins.accounts().forEach((account, login) -> LOG.debug("Account {}: {}", account, login));
+        logins.wanting().keySet().forEach(account -> LOG.debug("Account {}: no credentials found", account));
+        return logins;
     }
 
     /** Finds the lab that {@code --lab} names or, unless other options point elsewhere, the one that runs the topology. */

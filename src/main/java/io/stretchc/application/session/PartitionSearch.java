@@ -23,12 +23,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the partitions of a cluster that an observation through one server misses, by connecting to each running server
  * that did not respond there.
  */
 final class PartitionSearch {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionSearch.class);
     private final ResolvedTopology topology;
     private final Logins logins;
     private final Clock clock;
@@ -70,6 +73,7 @@ final class PartitionSearch {
         if (!snapshot.cluster().equals(topology.backbone().name()) || isComplete(first)) {
             return Survey.of(topology, snapshot);
         }
+        LOG.debug("Not every declared server was observed; searching for other partitions");
         var partitions = new ArrayList<>(List.of(first));
         var unqueried = new ArrayList<Survey.Unqueried>();
         for (Greeting greeting : findCandidates(first, given.get(), others.get())) {
@@ -82,6 +86,7 @@ final class PartitionSearch {
                 Partition found = observeAt(greeting.url());
                 if (found.snapshot().cluster().equals(snapshot.cluster())
                         && partitions.stream().noneMatch(found::overlaps)) {
+                    LOG.debug("Found another partition at {}", greeting.place());
                     partitions.add(found);
                 }
             } catch (QueryFault e) {

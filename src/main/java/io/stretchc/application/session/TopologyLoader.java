@@ -6,9 +6,13 @@ import io.stretchc.language.topology.ServerVersion;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads topology files for commands. */
 public final class TopologyLoader {
+    private static final Logger LOG = LoggerFactory.getLogger(TopologyLoader.class);
+
     private TopologyLoader() {}
 
     /** A file with its topology and findings. */
@@ -41,6 +45,7 @@ public final class TopologyLoader {
      * @param version to assume instead of the declared one
      */
     public static Loaded load(Console console, String file, @Nullable ServerVersion version) {
+        LOG.debug("Reading topology {} for {}", file, version == null ? "its declared version" : "version " + version);
         SourceText source = SourceText.read(file, console.in());
         String text = source.text();
         if (text == null) {

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds, starts and stops nats-server processes. A process is identified by its binary and the path of its
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
  * and a reused process id is never mistaken for a server.
  */
 public final class Processes {
+    private static final Logger LOG = LoggerFactory.getLogger(Processes.class);
     private static final List<String> SETSID_PATHS = List.of("/usr/bin/setsid", "/bin/setsid");
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
@@ -67,6 +70,7 @@ public final class Processes {
     public static int kill(Predicate<List<String>> matcher) {
         List<ProcessHandle> found = findByCommandLine(matcher);
         for (ProcessHandle process : found) {
+            LOG.debug("Killing process {}", process.pid());
             process.destroyForcibly();
             int polls = 0;
             while (polls < MAX_POLLS
@@ -138,7 +142,9 @@ public final class Processes {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(server.log().toFile()));
         builder.environment().putAll(environment);
         try {
-            return builder.start();
+            Process process = builder.start();
+            LOG.debug("Started {} as process {}: {}", server.label(), process.pid(), String.join(" ", command));
+            return process;
         } catch (IOException e) {
             throw LocalServerException.unreachable("Server `" + server.name() + "` cannot be started with "
                     + server.binary() + ". Check that it exists and is executable.");
@@ -154,7 +160,10 @@ public final class Processes {
     /** Kills servers with SIGKILL, which acts like a power cut. Returns those that were running. */
     public static List<LocalServer> kill(List<LocalServer> servers) throws LocalServerException {
         Map<LocalServer, ProcessHandle> running = of(servers);
-        running.values().forEach(ProcessHandle::destroyForcibly);
+        running.forEach((server, process) -> {
+            LOG.debug("Killing {}, process {}", server.label(), process.pid());
+            process.destroyForcibly();
+        });
         for (Map.Entry<LocalServer, ProcessHandle> entry : running.entrySet()) {
             if (!awaitExit(entry.getKey(), entry.getValue(), EXIT_TIMEOUT)) {
                 throw LocalServerException.unreachable("Process "
@@ -176,6 +185,7 @@ public final class Processes {
         if (process == null) {
             return false;
         }
+        LOG.debug("Terminating {}, process {}", server.label(), process.pid());
         process.destroy();
         return awaitExit(server, process, EXIT_TIMEOUT)
                 || !kill(List.of(server)).isEmpty();
@@ -238,6 +248,7 @@ public final class Processes {
     }
 
     private static boolean sendSignal(LocalServer server, String signal, ProcessHandle process) {
+        LOG.debug("Sending the signal {} to {}, process {}", signal, server.label(), process.pid());
         return ProcessRunner.run(
                         Duration.ofSeconds(10), server.binary().toString(), "--signal", signal + "=" + process.pid())
                 .ok();

@@ -8,12 +8,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs external programs with an argument list, without a shell, with empty standard input, bounded output and a time
  * limit. A program over its time limit is killed together with its descendants.
  */
 public record ProcessRunner(Map<String, String> environment) {
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessRunner.class);
     private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(1);
 
     /** Runs a program in the root directory, with the environment of this process. */
@@ -23,6 +26,15 @@ public record ProcessRunner(Map<String, String> environment) {
 
     /** Runs a program, and waits until it exits or times out. */
     public ProcessResult run(List<String> command, Path directory, Duration timeout) {
+        long startNanos = System.nanoTime();
+        ProcessResult result = startAndAwait(command, directory, timeout);
+        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        // Only the program is logged: its arguments and its output may contain secrets.
+        LOG.debug("{}: {} with code {} after {} ms", command.get(0), result.ending(), result.exitCode(), millis);
+        return result;
+    }
+
+    private ProcessResult startAndAwait(List<String> command, Path directory, Duration timeout) {
         var builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().clear();
         builder.environment().putAll(environment);
