@@ -1,7 +1,7 @@
 package io.stretchc.render;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
-import static io.stretchc.recovery.steps.Trait.EMPTIES;
+import static io.stretchc.recovery.steps.Trait.EMPTIES_STORE;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
@@ -48,7 +48,7 @@ final class PlanDescriptions {
     /** Returns the text that is shown instead of an empty loss report. */
     static String describeEmptyLossReport(Plan plan) {
         List<ServerName> emptiedServers = plan.steps().stream()
-                .filter(step -> step.action().is(EMPTIES))
+                .filter(step -> step.action().is(EMPTIES_STORE))
                 .flatMap(step -> Stream.ofNullable(step.action().server()))
                 .toList();
         // A change of the topology starts only new servers with an empty store, and those have no data to lose.

@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import static io.stretchc.recovery.steps.Trait.AWAITS_LAPSE;
+import static io.stretchc.recovery.steps.Trait.AWAITS_EXPIRY;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 
 import io.stretchc.recovery.plan.Plan;
@@ -70,7 +70,7 @@ public final class PlanTime {
                     seconds += SECONDS_PER_STREAM_STEP;
                 }
             } else {
-                seconds += action.is(AWAITS_LAPSE) ? RESCUE_SECONDS : SECONDS_PER_OTHER_STEP;
+                seconds += action.is(AWAITS_EXPIRY) ? RESCUE_SECONDS : SECONDS_PER_OTHER_STEP;
             }
         }
         return seconds;

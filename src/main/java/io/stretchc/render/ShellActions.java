@@ -151,7 +151,7 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     @Override
     public List<String> editStream(EditStream action) {
         var lines = new ArrayList<String>();
-        action.precondition()
+        action.describeOldValues()
                 .ifPresent(oldValues -> lines.add("confirm " + quoteMessage(oldValues) + " "
                         + quoteMessage("`nats stream info` shows them. A value that is already the new one is fine.")));
         lines.addAll(commandsOrOperator());

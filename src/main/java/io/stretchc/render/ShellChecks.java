@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** How a shell runbook checks each kind of condition. The shell functions are defined in {@code plan.sh}. */
 record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellCheck> {
     @Override
-    public ShellCheck silent(ServerCondition.Silent condition) {
+    public ShellCheck unreachable(ServerCondition.Silent condition) {
         return automatic("silent " + quoteNames(condition.servers()));
     }
 
@@ -27,13 +27,14 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck answering(ServerCondition.Answering condition) {
+    public ShellCheck jetStreamEnabled(ServerCondition.Answering condition) {
         return automatic("answering " + quoteNames(condition.servers()));
     }
 
     @Override
     public ShellCheck restarted(ServerCondition.Restarted condition) {
-        return automatic("restarted " + quoteName(condition.server().text()) + " " + quoteName(condition.run()));
+        return automatic(
+                "restarted " + quoteName(condition.server().text()) + " " + quoteName(condition.formerServerId()));
     }
 
     @Override
@@ -42,7 +43,7 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck runsRelease(ServerCondition.RunsRelease condition) {
+    public ShellCheck runsVersion(ServerCondition.RunsRelease condition) {
         return automatic("runs_version " + quoteName(condition.server().text()) + " "
                 + quoteName(condition.version().toString()));
     }
@@ -53,27 +54,27 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck switchedOff(ServerCondition.SwitchedOff condition) {
+    public ShellCheck jetStreamDisabled(ServerCondition.SwitchedOff condition) {
         return automatic("switched_off " + quoteName(condition.server().text()));
     }
 
     @Override
-    public ShellCheck metaLed(MetaCondition.MetaLed condition) {
+    public ShellCheck metaLeaderElected(MetaCondition.MetaLed condition) {
         return automatic("led");
     }
 
     @Override
-    public ShellCheck nobodyLeads(MetaCondition.NobodyLeads condition) {
+    public ShellCheck noMetaLeaderClaim(MetaCondition.NobodyLeads condition) {
         return automatic("unled");
     }
 
     @Override
-    public ShellCheck metaSaved(MetaCondition.MetaSaved condition) {
+    public ShellCheck metaSnapshotSaved(MetaCondition.MetaSaved condition) {
         return manual("Wait for a minute in which no stream or consumer is created, changed or deleted.");
     }
 
     @Override
-    public ShellCheck noMetaLeader(MetaCondition.NoMetaLeader condition) {
+    public ShellCheck noMetaLeaderKnown(MetaCondition.NoMetaLeader condition) {
         return automatic("leaderless");
     }
 
@@ -99,11 +100,11 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
 
     @Override
     public ShellCheck notMetaPeer(MetaCondition.NotMetaPeer condition) {
-        return automatic("without_peer " + quoteName(condition.peer()));
+        return automatic("without_peer " + quoteName(condition.peerId()));
     }
 
     @Override
-    public ShellCheck knownDead(MetaCondition.KnownDead condition) {
+    public ShellCheck reportedOffline(MetaCondition.KnownDead condition) {
         return manual("See " + metaReport() + ".");
     }
 
@@ -113,20 +114,20 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck majorityWithout(MetaCondition.MajorityWithout condition) {
+    public ShellCheck quorumWithout(MetaCondition.MajorityWithout condition) {
         return manual(
                 "Run `stretchc ok-to-stop " + ShellWord.of(condition.server().text()) + " TOPOLOGY`, or see "
                         + metaReport() + " and `nats stream report` in each account.");
     }
 
     @Override
-    public ShellCheck copyHeld(StreamCondition.CopyHeld condition) {
+    public ShellCheck replicaHasSequence(StreamCondition.CopyHeld condition) {
         return automatic("held_by " + quoteName(condition.server().text()) + " " + condition.lastSequence() + " "
                 + accountAndStream(condition));
     }
 
     @Override
-    public ShellCheck nothingHeld(StreamCondition.NothingHeld condition) {
+    public ShellCheck streamNeverWritten(StreamCondition.NothingHeld condition) {
         return automatic("never_written " + accountAndStream(condition));
     }
 
@@ -142,7 +143,7 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck streamWhole(StreamCondition.StreamWhole condition) {
+    public ShellCheck streamFullyReplicated(StreamCondition.StreamWhole condition) {
         return partial(
                 "whole " + condition.replicas() + " " + condition.lastSequence() + " " + streamInfoCommand(condition),
                 "The stream is checked; for its consumers, see " + consumerReport(condition) + ".",
@@ -151,26 +152,26 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
 
     @Override
     public ShellCheck streamCurrent(StreamCondition.StreamCurrent condition) {
-        return automatic(
-                "most " + condition.members() + " " + condition.lastSequence() + " " + streamInfoCommand(condition));
+        return automatic("most " + condition.reachableReplicas() + " " + condition.lastSequence() + " "
+                + streamInfoCommand(condition));
     }
 
     @Override
-    public ShellCheck streamOff(StreamCondition.StreamOff condition) {
+    public ShellCheck streamNotOnServers(StreamCondition.StreamOff condition) {
         return automatic(condition.servers().stream()
                 .map(server -> "off " + quoteName(server.text()) + " " + streamInfoCommand(condition))
                 .collect(Collectors.joining(" && ")));
     }
 
     @Override
-    public ShellCheck streamLed(StreamCondition.StreamLed condition) {
+    public ShellCheck streamLeaderAmong(StreamCondition.StreamLed condition) {
         return automatic(condition.servers().stream()
                 .map(server -> "led_by " + quoteName(server.text()) + " " + streamInfoCommand(condition))
                 .collect(Collectors.joining(" || ", "{ ", "; }")));
     }
 
     @Override
-    public ShellCheck streamOffPeer(StreamCondition.StreamOffPeer condition) {
+    public ShellCheck streamWithoutPeer(StreamCondition.StreamOffPeer condition) {
         return manual("See `" + streamInfoCommand(condition) + "` and " + consumerReport(condition) + ".");
     }
 

@@ -143,7 +143,7 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
 
     /** Returns the server that the action starts. */
     default @Nullable ServerName starts() {
-        return is(Trait.STARTS) ? server() : null;
+        return is(Trait.STARTS_SERVER) ? server() : null;
     }
 
     /** Returns whether the action starts a server whose store must be empty. */
@@ -153,12 +153,12 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
 
     /** Returns the server that the action stops permanently. */
     default @Nullable ServerName stops() {
-        return is(Trait.STOPS) ? server() : null;
+        return is(Trait.STOPS_SERVER) ? server() : null;
     }
 
     /** Returns the server that the action restarts with its store. */
     default @Nullable ServerName restarts() {
-        return is(Trait.RESTARTS) ? server() : null;
+        return is(Trait.RESTARTS_SERVER) ? server() : null;
     }
 
     /** Returns the nats-server version that the restarted server runs afterwards, if the action changes it. */
@@ -168,7 +168,7 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
 
     /** Returns the server whose tags the action sets. */
     default @Nullable ServerName retags() {
-        return is(Trait.RETAGS) ? server() : null;
+        return is(Trait.RETAGS_SERVER) ? server() : null;
     }
 
     /** Returns the servers whose stores the action copies. */
@@ -217,7 +217,7 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
         /** Steps that replace a stream with its backup. */
         RESTORE,
         /** Steps that transfer the leadership of a stream. They come last. */
-        LEAD
+        TRANSFER_LEADER
     }
 
     /** An action on one server. It is performed on the server's host, so no {@code nats} command can do it. */

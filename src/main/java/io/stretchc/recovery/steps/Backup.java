@@ -9,7 +9,7 @@ import io.stretchc.platform.json.Key;
  *
  * @param path the backup's directory, relative to the one given with {@code --backups}, with slashes
  * @param sha256 the hexadecimal hash of the archive; only the archive that the planner read may be restored
- * @param taken the time of the backup according to its manifest; empty if unknown
+ * @param takenAt the time of the backup according to its manifest; empty if unknown
  * @param bytes the size of the archive
  * @param replicas the number of replicas that the stream had
  * @param messages the number of messages when the backup began
@@ -21,14 +21,14 @@ public record Backup(
         @JsonProperty("hash") @Key(prefix = "sha256:", pattern = "[0-9a-f]{64}")
         String sha256,
 
-        @JsonProperty("taken") @Key(mayBeEmpty = true) String taken,
+        @JsonProperty("taken") @Key(mayBeEmpty = true) String takenAt,
         @JsonProperty("bytes") long bytes,
         @JsonProperty("replicas") int replicas,
         @JsonProperty("messages") long messages,
         @JsonProperty("last_sequence") long lastSequence) {
     /** Describes the backup as part of a sentence. */
     public String sentence() {
-        return "the backup " + (taken.isEmpty() ? "" : "of " + taken + " ") + "in "
+        return "the backup " + (takenAt.isEmpty() ? "" : "of " + takenAt + " ") + "in "
                 + Messages.of(path) + ": " + Messages.count(messages, "message")
                 + " up to sequence " + lastSequence;
     }

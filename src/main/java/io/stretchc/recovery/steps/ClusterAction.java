@@ -1,7 +1,7 @@
 package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
-import static io.stretchc.recovery.steps.Trait.AWAITS_LAPSE;
+import static io.stretchc.recovery.steps.Trait.AWAITS_EXPIRY;
 import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.CONFIRMS_META_LEADER;
@@ -185,7 +185,7 @@ public sealed interface ClusterAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(WAITS, AWAITS_LAPSE);
+            return EnumSet.of(WAITS, AWAITS_EXPIRY);
         }
 
         @Override

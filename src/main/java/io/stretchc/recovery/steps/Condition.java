@@ -101,16 +101,16 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         }
 
         /** Describes the condition for some of its servers, as a sentence without a full stop. */
-        String describe(List<ServerName> subset);
+        String describeFor(List<ServerName> subset);
 
         @Override
         default String sentence() {
-            return describe(servers());
+            return describeFor(servers());
         }
 
         @Override
         default String open(ClusterSnapshot snapshot) {
-            return describe(servers().stream()
+            return describeFor(servers().stream()
                     .filter(server -> !holds(snapshot, server))
                     .toList());
         }
@@ -123,29 +123,29 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
 
     /** One method for each kind of condition, so that a new kind does not compile until every visitor handles it. */
     interface Visitor<R> {
-        R silent(ServerCondition.Silent condition);
+        R unreachable(ServerCondition.Silent condition);
 
         R running(ServerCondition.Running condition);
 
-        R answering(ServerCondition.Answering condition);
+        R jetStreamEnabled(ServerCondition.Answering condition);
 
         R restarted(ServerCondition.Restarted condition);
 
         R reconfigured(ServerCondition.Reconfigured condition);
 
-        R runsRelease(ServerCondition.RunsRelease condition);
+        R runsVersion(ServerCondition.RunsRelease condition);
 
         R serverTagged(ServerCondition.ServerTagged condition);
 
-        R switchedOff(ServerCondition.SwitchedOff condition);
+        R jetStreamDisabled(ServerCondition.SwitchedOff condition);
 
-        R metaLed(MetaCondition.MetaLed condition);
+        R metaLeaderElected(MetaCondition.MetaLed condition);
 
-        R nobodyLeads(MetaCondition.NobodyLeads condition);
+        R noMetaLeaderClaim(MetaCondition.NobodyLeads condition);
 
-        R metaSaved(MetaCondition.MetaSaved condition);
+        R metaSnapshotSaved(MetaCondition.MetaSaved condition);
 
-        R noMetaLeader(MetaCondition.NoMetaLeader condition);
+        R noMetaLeaderKnown(MetaCondition.NoMetaLeader condition);
 
         R metaMember(MetaCondition.MetaMember condition);
 
@@ -157,28 +157,28 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
 
         R notMetaPeer(MetaCondition.NotMetaPeer condition);
 
-        R knownDead(MetaCondition.KnownDead condition);
+        R reportedOffline(MetaCondition.KnownDead condition);
 
         R metaLeaderAmong(MetaCondition.MetaLeaderAmong condition);
 
-        R majorityWithout(MetaCondition.MajorityWithout condition);
+        R quorumWithout(MetaCondition.MajorityWithout condition);
 
-        R copyHeld(StreamCondition.CopyHeld condition);
+        R replicaHasSequence(StreamCondition.CopyHeld condition);
 
-        R nothingHeld(StreamCondition.NothingHeld condition);
+        R streamNeverWritten(StreamCondition.NothingHeld condition);
 
         R streamTagged(StreamCondition.StreamTagged condition);
 
         R streamScaled(StreamCondition.StreamScaled condition);
 
-        R streamWhole(StreamCondition.StreamWhole condition);
+        R streamFullyReplicated(StreamCondition.StreamWhole condition);
 
         R streamCurrent(StreamCondition.StreamCurrent condition);
 
-        R streamOff(StreamCondition.StreamOff condition);
+        R streamNotOnServers(StreamCondition.StreamOff condition);
 
-        R streamLed(StreamCondition.StreamLed condition);
+        R streamLeaderAmong(StreamCondition.StreamLed condition);
 
-        R streamOffPeer(StreamCondition.StreamOffPeer condition);
+        R streamWithoutPeer(StreamCondition.StreamOffPeer condition);
     }
 }

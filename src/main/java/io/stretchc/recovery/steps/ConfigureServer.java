@@ -4,8 +4,8 @@ import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
-import static io.stretchc.recovery.steps.Trait.RESTARTS;
-import static io.stretchc.recovery.steps.Trait.RETAGS;
+import static io.stretchc.recovery.steps.Trait.RESTARTS_SERVER;
+import static io.stretchc.recovery.steps.Trait.RETAGS_SERVER;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -61,9 +61,9 @@ public record ConfigureServer(
 
     @Override
     public Set<Trait> traits() {
-        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RETAGS, CONFIGURES);
+        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RETAGS_SERVER, CONFIGURES);
         // A reload is never skipped: a server that has reloaded since the plan was made may have read another file.
-        traits.add(restart ? RESTARTS : CALLED_IN_ANY_CASE);
+        traits.add(restart ? RESTARTS_SERVER : CALLED_IN_ANY_CASE);
         return traits;
     }
 

@@ -19,7 +19,7 @@ public final class Listing {
     }
 
     /** Joins tags with commas, or returns {@code no tags}. */
-    static String tags(Collection<String> tags) {
+    static String joinTags(Collection<String> tags) {
         return tags.isEmpty() ? "no tags" : String.join(", ", tags);
     }
 }

@@ -40,7 +40,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.metaLed(this);
+            return visitor.metaLeaderElected(this);
         }
     }
 
@@ -62,7 +62,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.nobodyLeads(this);
+            return visitor.noMetaLeaderClaim(this);
         }
 
         @Override
@@ -90,14 +90,14 @@ public sealed interface MetaCondition extends Condition {
         }
 
         @Override
-        public String describe(List<ServerName> subset) {
+        public String describeFor(List<ServerName> subset) {
             return Messages.text(
                     "%s [has|have] saved all decisions of the meta group, which takes up to a minute", subset);
         }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.metaSaved(this);
+            return visitor.metaSnapshotSaved(this);
         }
     }
 
@@ -122,7 +122,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.noMetaLeader(this);
+            return visitor.noMetaLeaderKnown(this);
         }
 
         @Override
@@ -164,7 +164,7 @@ public sealed interface MetaCondition extends Condition {
         }
 
         @Override
-        public String describe(List<ServerName> subset) {
+        public String describeFor(List<ServerName> subset) {
             return Messages.text("%s [is a current member|are current members] of the meta group", subset);
         }
 
@@ -225,15 +225,15 @@ public sealed interface MetaCondition extends Condition {
 
     /** There is a meta leader, and it does not list the peer id. */
     @JsonTypeName("not_meta_peer")
-    record NotMetaPeer(@JsonProperty("peer") String peer) implements MetaCondition {
+    record NotMetaPeer(@JsonProperty("peer") String peerId) implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return hasMetaLeader(snapshot) && !snapshot.meta().counts(peer);
+            return hasMetaLeader(snapshot) && !snapshot.meta().counts(peerId);
         }
 
         @Override
         public String sentence() {
-            return Messages.text("the meta leader does not list the peer `%s`", peer);
+            return Messages.text("the meta leader does not list the peer `%s`", peerId);
         }
 
         @Override
@@ -257,14 +257,14 @@ public sealed interface MetaCondition extends Condition {
         }
 
         @Override
-        public String describe(List<ServerName> subset) {
+        public String describeFor(List<ServerName> subset) {
             return Messages.text(
                     "the meta leader reports %s as offline, which takes up to four minutes after a crash", subset);
         }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.knownDead(this);
+            return visitor.reportedOffline(this);
         }
 
         @Override
@@ -329,7 +329,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.majorityWithout(this);
+            return visitor.quorumWithout(this);
         }
 
         @Override

@@ -83,7 +83,7 @@ public enum Repair {
     /**
      * Removes a server again. A removed server that keeps running rejoins the meta group after 53 to 301 s (2.15.1).
      */
-    REMOVE_AGAIN(Duration.ZERO, "a removed server is a member again", "it is removed again", "remove a server again"),
+    REPEAT_REMOVAL(Duration.ZERO, "a removed server is a member again", "it is removed again", "remove a server again"),
     /** Requests another rescue. A rescue expires after five minutes, on each server separately (2.15). */
     RESCUE_AGAIN(
             Duration.ofSeconds(2), "the rescue ends too soon", "another one is requested", "request another rescue"),
@@ -135,7 +135,7 @@ public enum Repair {
             case START_AGAIN -> action.starts() != null || action.restarts() != null;
             case LEAD_ANEW -> action.restarts() != null;
             case REFILL, ELECT_ANEW, TELL_MEMBERS, LEAD_ELSEWHERE, LEAD_CONSUMER -> action.awaitedReplicas() > 0;
-            case REMOVE_AGAIN -> action.leavesMetaGroup() != null;
+            case REPEAT_REMOVAL -> action.leavesMetaGroup() != null;
             case RESCUE_AGAIN -> action.is(LAPSES);
             case LEAD_AGAIN -> action.is(MOVES_LEADER);
         };

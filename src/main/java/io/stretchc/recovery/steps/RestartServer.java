@@ -2,7 +2,7 @@ package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
-import static io.stretchc.recovery.steps.Trait.RESTARTS;
+import static io.stretchc.recovery.steps.Trait.RESTARTS_SERVER;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -28,6 +28,6 @@ public record RestartServer(
 
     @Override
     public Set<Trait> traits() {
-        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RESTARTS);
+        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RESTARTS_SERVER);
     }
 }

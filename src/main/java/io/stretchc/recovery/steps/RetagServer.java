@@ -2,7 +2,7 @@ package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
-import static io.stretchc.recovery.steps.Trait.RETAGS;
+import static io.stretchc.recovery.steps.Trait.RETAGS_SERVER;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -24,7 +24,7 @@ public record RetagServer(
         @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements Action.OnServer {
     @Override
     public String title() {
-        return "Give the server " + server + " the tags " + Listing.tags(tags) + ", by a reload";
+        return "Give the server " + server + " the tags " + Listing.joinTags(tags) + ", by a reload";
     }
 
     @Override
@@ -34,6 +34,6 @@ public record RetagServer(
 
     @Override
     public Set<Trait> traits() {
-        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RETAGS);
+        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RETAGS_SERVER);
     }
 }

@@ -24,13 +24,13 @@ public sealed interface ServerCondition extends Condition {
         }
 
         @Override
-        public String describe(List<ServerName> subset) {
+        public String describeFor(List<ServerName> subset) {
             return Messages.text("no answer from %s", subset);
         }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.silent(this);
+            return visitor.unreachable(this);
         }
 
         @Override
@@ -48,7 +48,7 @@ public sealed interface ServerCondition extends Condition {
         }
 
         @Override
-        public String describe(List<ServerName> subset) {
+        public String describeFor(List<ServerName> subset) {
             return Messages.text("%s [runs|run]", subset);
         }
 
@@ -68,13 +68,13 @@ public sealed interface ServerCondition extends Condition {
         }
 
         @Override
-        public String describe(List<ServerName> subset) {
+        public String describeFor(List<ServerName> subset) {
             return Messages.text("%s [answers|answer]", subset);
         }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.answering(this);
+            return visitor.jetStreamEnabled(this);
         }
 
         @Override
@@ -86,17 +86,18 @@ public sealed interface ServerCondition extends Condition {
     /**
      * The server is reachable with JetStream enabled, and has been restarted since the plan was made.
      *
-     * @param run the server id at the time of planning; a server gets a new id at every start
+     * @param formerServerId the server id at the time of planning; a server gets a new id at every start
      */
     @JsonTypeName("restarted")
     record Restarted(
             @JsonProperty("server") ServerName server,
-            @JsonProperty("run") @Key(mayBeEmpty = true) String run) implements ServerCondition {
+            @JsonProperty("run") @Key(mayBeEmpty = true) String formerServerId)
+            implements ServerCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return new Answering(List.of(server)).holds(snapshot)
                     && snapshot.server(server)
-                            .map(state -> !state.now().id().equals(run))
+                            .map(state -> !state.now().id().equals(formerServerId))
                             .orElse(false);
         }
 
@@ -115,17 +116,18 @@ public sealed interface ServerCondition extends Condition {
      * The server is reachable and has loaded its configuration since the plan was made, by a start or a reload. All
      * versions since 2.9 report the load time in VARZ.
      *
-     * @param before the load time that the server reported at the time of planning; empty if it was not asked
+     * @param formerLoadTime the load time that the server reported at the time of planning; empty if it was not asked
      */
     @JsonTypeName("reconfigured")
     record Reconfigured(
             @JsonProperty("server") ServerName server,
-            @JsonProperty("before") @Key(mayBeEmpty = true) String before) implements ServerCondition {
+            @JsonProperty("before") @Key(mayBeEmpty = true) String formerLoadTime)
+            implements ServerCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return snapshot.server(server)
                     .map(state -> state.now().configured())
-                    .filter(loadTime -> !loadTime.equals(before))
+                    .filter(loadTime -> !loadTime.equals(formerLoadTime))
                     .isPresent();
         }
 
@@ -165,7 +167,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.runsRelease(this);
+            return visitor.runsVersion(this);
         }
     }
 
@@ -209,7 +211,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.switchedOff(this);
+            return visitor.jetStreamDisabled(this);
         }
     }
 

@@ -2,12 +2,12 @@ package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
-import static io.stretchc.recovery.steps.Trait.EMPTIES;
+import static io.stretchc.recovery.steps.Trait.EMPTIES_STORE;
 import static io.stretchc.recovery.steps.Trait.EXCLUDES_RETURN;
 import static io.stretchc.recovery.steps.Trait.FORCES;
 import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_META_LEADER;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
-import static io.stretchc.recovery.steps.Trait.STARTS;
+import static io.stretchc.recovery.steps.Trait.STARTS_SERVER;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -42,12 +42,12 @@ public record StartServer(
 
     @Override
     public Set<Trait> traits() {
-        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, ADDS_VOTES, STARTS);
+        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, ADDS_VOTES, STARTS_SERVER);
         if (blank) {
             traits.add(FORCES_WITHOUT_META_LEADER);
         }
         if (blank && role == Role.SERVER) {
-            traits.add(EMPTIES);
+            traits.add(EMPTIES_STORE);
         }
         if (role.votesOnly()) {
             traits.add(FORCES);

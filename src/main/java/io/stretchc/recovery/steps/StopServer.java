@@ -3,7 +3,7 @@ package io.stretchc.recovery.steps;
 import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
-import static io.stretchc.recovery.steps.Trait.STOPS;
+import static io.stretchc.recovery.steps.Trait.STOPS_SERVER;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -32,6 +32,6 @@ public record StopServer(
 
     @Override
     public Set<Trait> traits() {
-        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, STOPS, CALLED_IN_ANY_CASE);
+        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, STOPS_SERVER, CALLED_IN_ANY_CASE);
     }
 }

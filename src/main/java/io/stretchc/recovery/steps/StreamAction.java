@@ -49,7 +49,7 @@ public sealed interface StreamAction extends Action {
             @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {
         @Override
         public String title() {
-            return "Move " + stream.title() + " to " + Listing.tags(tags);
+            return "Move " + stream.title() + " to " + Listing.joinTags(tags);
         }
 
         @Override
@@ -116,7 +116,7 @@ public sealed interface StreamAction extends Action {
             implements StreamAction {
         @Override
         public String title() {
-            return "Create " + stream.title() + " at " + Listing.tags(tags);
+            return "Create " + stream.title() + " at " + Listing.joinTags(tags);
         }
 
         @Override
@@ -199,7 +199,7 @@ public sealed interface StreamAction extends Action {
         }
 
         /** Describes the recorded old values as a sentence without a full stop. Returns empty if none are recorded. */
-        public Optional<String> precondition() {
+        public Optional<String> describeOldValues() {
             if (changes.isEmpty()) {
                 return Optional.empty();
             }
@@ -283,7 +283,7 @@ public sealed interface StreamAction extends Action {
             @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {
         @Override
         public String title() {
-            return "Create " + stream.title() + " anew, EMPTY, at " + Listing.tags(tags);
+            return "Create " + stream.title() + " anew, EMPTY, at " + Listing.joinTags(tags);
         }
 
         @Override
@@ -327,9 +327,9 @@ public sealed interface StreamAction extends Action {
             implements StreamAction {
         @Override
         public String title() {
-            String taken = backup.taken().isEmpty() ? "" : "of " + backup.taken() + " ";
+            String taken = backup.takenAt().isEmpty() ? "" : "of " + backup.takenAt() + " ";
             return "Restore " + stream.title() + " from the backup " + taken + "in " + backup.path() + ", at "
-                    + Listing.tags(tags);
+                    + Listing.joinTags(tags);
         }
 
         @Override
@@ -390,7 +390,7 @@ public sealed interface StreamAction extends Action {
 
         @Override
         public Phase phase() {
-            return Phase.LEAD;
+            return Phase.TRANSFER_LEADER;
         }
     }
 

@@ -69,7 +69,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.copyHeld(this);
+            return visitor.replicaHasSequence(this);
         }
 
         @Override
@@ -102,7 +102,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.nothingHeld(this);
+            return visitor.streamNeverWritten(this);
         }
 
         @Override
@@ -204,7 +204,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.streamWhole(this);
+            return visitor.streamFullyReplicated(this);
         }
 
         @Override
@@ -226,15 +226,16 @@ public sealed interface StreamCondition extends Condition {
     @JsonTypeName("stream_current")
     record StreamCurrent(
             StreamId stream,
-            @JsonProperty("members") int members,
-            @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
+            @JsonProperty("members") int reachableReplicas,
+            @JsonProperty("last_sequence") long lastSequence)
+            implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
             List<Member> reachable = state.members().stream()
                     .filter(member -> mayRunJetStream(snapshot, member))
                     .toList();
             return state.now().leader() != null
-                    && reachable.size() >= members
+                    && reachable.size() >= reachableReplicas
                     && reachable.stream().allMatch(member -> isCaughtUp(snapshot, state, member, lastSequence));
         }
 
@@ -248,7 +249,7 @@ public sealed interface StreamCondition extends Condition {
         public String sentence() {
             return Messages.text("""
         the stream `%s` has a leader, and %s or more members that answer, all current, up to
-        sequence %s or later""", stream.name(), members, lastSequence);
+        sequence %s or later""", stream.name(), reachableReplicas, lastSequence);
         }
 
         @Override
@@ -258,7 +259,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public Object likeness(LongUnaryOperator rank) {
-            return List.of(StreamCurrent.class, members, rank.applyAsLong(lastSequence));
+            return List.of(StreamCurrent.class, reachableReplicas, rank.applyAsLong(lastSequence));
         }
 
         @Override
@@ -285,7 +286,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.streamOff(this);
+            return visitor.streamNotOnServers(this);
         }
 
         @Override
@@ -317,7 +318,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.streamLed(this);
+            return visitor.streamLeaderAmong(this);
         }
 
         @Override
@@ -329,30 +330,30 @@ public sealed interface StreamCondition extends Condition {
     /** The peers of the stream are known, and the peer id is neither among them nor among those of a consumer. */
     @JsonTypeName("stream_off_peer")
     record StreamOffPeer(
-            StreamId stream, @JsonProperty("peer") String peer) implements StreamCondition {
+            StreamId stream, @JsonProperty("peer") String peerId) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
             Stream<Member> consumerMembers =
                     state.consumers().stream().flatMap(consumer -> consumer.members().stream());
             return !state.members().isEmpty()
                     && Stream.concat(state.members().stream(), consumerMembers)
-                            .noneMatch(member -> member.peer().equals(peer));
+                            .noneMatch(member -> member.peer().equals(peerId));
         }
 
         @Override
         public String sentence() {
             return Messages.text(
-                    "neither the stream `%s` nor a consumer of it counts the peer `%s`", stream.name(), peer);
+                    "neither the stream `%s` nor a consumer of it counts the peer `%s`", stream.name(), peerId);
         }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.streamOffPeer(this);
+            return visitor.streamWithoutPeer(this);
         }
 
         @Override
         public Object likeness(LongUnaryOperator rank) {
-            return List.of(StreamOffPeer.class, peer);
+            return List.of(StreamOffPeer.class, peerId);
         }
     }
 

@@ -29,7 +29,7 @@ public enum Trait {
     /** The effect of the action expires after five minutes. */
     LAPSES,
     /** The action waits until the effect of an action with {@link #LAPSES} has expired. */
-    AWAITS_LAPSE,
+    AWAITS_EXPIRY,
     /** The action ends only when the meta group has a leader. */
     CONFIRMS_META_LEADER,
     /** The action may cause elections that move stream leaders. */
@@ -45,17 +45,17 @@ public enum Trait {
     /** The stream exists after the action, whether or not it existed before. */
     CREATES,
     /** The server is stopped before the action and runs after it. */
-    STARTS,
+    STARTS_SERVER,
     /** The server no longer runs after the action. */
-    STOPS,
+    STOPS_SERVER,
     /** The server is down for some seconds and comes back with its store. */
-    RESTARTS,
+    RESTARTS_SERVER,
     /** The server gets other tags. */
-    RETAGS,
+    RETAGS_SERVER,
     /** The server gets the configuration that the topology compiles to. */
     CONFIGURES,
     /** The server's store is deleted. */
-    EMPTIES,
+    EMPTIES_STORE,
     /** After the action, servers of any older version can run beside the action's server. */
     SPARES_OLDER_SERVERS,
     /**

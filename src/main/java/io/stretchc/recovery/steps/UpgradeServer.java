@@ -2,7 +2,7 @@ package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
-import static io.stretchc.recovery.steps.Trait.RESTARTS;
+import static io.stretchc.recovery.steps.Trait.RESTARTS_SERVER;
 import static io.stretchc.recovery.steps.Trait.SPARES_OLDER_SERVERS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -46,7 +46,7 @@ public record UpgradeServer(
 
     @Override
     public Set<Trait> traits() {
-        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RESTARTS);
+        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RESTARTS_SERVER);
         if (guarded) {
             traits.add(SPARES_OLDER_SERVERS);
         }
