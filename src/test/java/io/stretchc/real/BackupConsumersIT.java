@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ final class BackupConsumersIT {
     }
 
     @Test
+    @Tag("long")
     void aConsumerWithoutALeaderIsNamedAndDoesNotBlockTheBackup() throws Exception {
         try (RealCluster cluster = boot("2.15.3");
                 Client client = connect()) {

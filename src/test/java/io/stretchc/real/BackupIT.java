@@ -41,7 +41,7 @@ final class BackupIT {
 
     /** Message by message and consumer by consumer; where the machine has no nats CLI, ours by ours only. */
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.1"})
+    @ValueSource(strings = "2.15.1")
     void eitherToolRestoresTheOthers(String version, @TempDir Path home) throws Exception {
         eitherRestores(version, home, 400);
     }
@@ -106,7 +106,7 @@ final class BackupIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.12.15"})
+    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15"})
     void soItDoesOnOtherReleases(String version, @TempDir Path home) throws Exception {
         eitherToolRestoresTheOthers(version, home);
     }

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two labs that are one super-cluster: each is seen by itself, and one is lost and comes back. */
+@Tag("long")
 final class ConnectedLabsIT {
     private static final int FIRST = 23_300;
 
@@ -38,7 +39,6 @@ final class ConnectedLabsIT {
         lostAndBack("2.15.3");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15"})
     void soItIsOnOlderReleases(String version) throws IOException {

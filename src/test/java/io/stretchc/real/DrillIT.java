@@ -41,7 +41,7 @@ final class DrillIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2.12.15, stand-ins", "2.15.1, rescue"})
+    @CsvSource("2.15.1, rescue")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aSiteIsLostAndComesBack(String version, String technique) throws Exception {
         lostAndBack(version, technique);
@@ -49,7 +49,7 @@ final class DrillIT {
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"2.10.27, arbiter", "2.12.8, new servers"})
+    @CsvSource({"2.10.27, arbiter", "2.12.8, new servers", "2.12.15, stand-ins"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aSiteIsLostAndComesBackOnOlderReleases(String version, String technique) throws Exception {
         lostAndBack(version, technique);
@@ -77,6 +77,7 @@ final class DrillIT {
     @ParameterizedTest
     @CsvSource({"recover, 2.12.15, 2", "retag, 2.15.1, 1"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @Tag("long")
     void sitesMayBeFarApart(String scenario, String version, int plans) throws Exception {
         Networks.assumeDistance();
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Two of three replicas come back with empty disks while the third is down: up to 2.14 they elect an empty leader, and what
  * was acknowledged before is gone. The audit says exactly what.
  */
+@Tag("long")
 final class EmptyQuorumIT {
     private static final int PORTS = 183;
     private static final String STREAM = "LOAD_R3";

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What goes wrong besides the loss of a site, while {@code apply} is asked to mend it (2.10.27). */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 final class HinderedApplyIT {
     private static final int PORTS = 17_700;
     private static final List<String> SURVIVORS = List.of("emea_1", "emea_2", "emea_3");

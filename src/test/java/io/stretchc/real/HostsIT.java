@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -73,6 +74,7 @@ final class HostsIT {
      */
     @Test
     @Timeout(600)
+    @Tag("long")
     void upgradeChangeAndRecovery() throws Exception {
         for (String host : List.of("127.0.1.1", "127.0.1.2", "127.0.2.1", "127.0.2.2", "127.0.2.3")) {
             host(host);

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A cluster that runs from files of its own: routes log in, streams are in the global account, a mapping changes their subjects,
  * and a callout that nobody answers decides on all users but two.
  */
+@Tag("long")
 final class ImportedClusterIT {
     private static final List<String> SERVERS = List.of("ap_1", "eu_1", "eu_2", "us_1", "us_2");
     private static final int CLIENTS = 20500;

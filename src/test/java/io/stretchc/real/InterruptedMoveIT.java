@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * position (2.12.15). After a rescue, a stream whose move had just begun kept a dead member unless it was moved back (2.15.1).
  */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 final class InterruptedMoveIT {
     private static final int PORTS = 23_300;
 
@@ -32,7 +33,6 @@ final class InterruptedMoveIT {
         recovers("2.12.15", List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3"), home);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1", "2.15.3"})
     void theSameWithAnArbiterOrARescue(String version, @TempDir Path home) throws Exception {

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code apply} killed with SIGKILL after each result and in the middle of each call of one recovery. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 final class KilledApplyIT {
     private static final int PORTS = 17_600;
 
@@ -30,7 +31,6 @@ final class KilledApplyIT {
         killed(version, members, home);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({"2.12.15, 'emea_1,emea_2,emea_3,us_1,us_2,us_3'", "2.15.1, 'emea_1,emea_2,emea_3'"})
     void soItDoesOnLaterReleases(String version, String members, @TempDir Path home) throws Exception {

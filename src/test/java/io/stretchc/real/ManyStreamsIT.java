@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two thousand streams on three real servers, in one look. */
+@Tag("long")
 final class ManyStreamsIT {
     private static final int STREAMS = 2000;
     private static final int AT_A_TIME = 200;

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A replica is removed before the meta leader knows of another server with the tags of the stream. If the meta leader has
  * a replica itself, the removal fails and still takes effect, and no server ever takes the place (2.12.15).
  */
+@Tag("long")
 final class MissingReplicaIT {
     private static final int PORTS = 19_400;
 

@@ -43,6 +43,7 @@ final class PartitionIT {
     }
 
     @Test
+    @Tag("long")
     void bothSidesAreSeenAsTheyAreAndNothingAcknowledgedIsLost() throws Exception {
         cut("2.15.1");
     }

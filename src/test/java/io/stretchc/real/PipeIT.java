@@ -3,8 +3,8 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.stretchc.lab.process.LabPlan;
 import io.stretchc.nats.KeyFiles;
+import io.stretchc.nats.UserNkey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class PipeIT {
 
     @Test
     void aLoginByNkeyLeavesNothingInTheTemporaryDirectory(@TempDir Path home) throws Exception {
-        LabPlan.Key user = KeyFiles.freshUser();
+        UserNkey user = KeyFiles.generateUserNkey();
         Path seed = Files.writeString(home.resolve("seed"), user.seed());
         Path temporary = Files.createDirectory(home.resolve("tmp"));
         Files.writeString(home.resolve("lone.conf"), """

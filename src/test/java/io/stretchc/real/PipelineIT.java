@@ -22,9 +22,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The life of a cluster under each shipped pipeline, from the first commit to a failover. The servers run compiled files,
@@ -84,12 +84,22 @@ final class PipelineIT {
     private SystemView system;
     private Client app;
 
-    @ParameterizedTest
-    @CsvSource({"GitHub, 2.12.15", "GitLab, 2.10.27"})
-    void aClusterIsOperatedFromItsFirstCommitToAFailover(String product, String version) throws Exception {
+    @Test
+    void theGitLabPipelineOperatesAClusterFromItsFirstCommitToAFailover() throws Exception {
         repository = new GitRepository(home);
-        pipeline =
-                product.equals("GitHub") ? new GitHubPipeline(home, repository) : new GitLabPipeline(home, repository);
+        pipeline = new GitLabPipeline(home, repository);
+        operateCluster("2.10.27");
+    }
+
+    @Test
+    @Tag("long")
+    void theGitHubPipelineOperatesAClusterFromItsFirstCommitToAFailover() throws Exception {
+        repository = new GitRepository(home);
+        pipeline = new GitHubPipeline(home, repository);
+        operateCluster("2.12.15");
+    }
+
+    private void operateCluster(String version) throws Exception {
         pipeline.secrets.putAll(PASSWORDS);
         pipeline.secrets.putAll(Map.of("SSH_KEY", "unused", "SSH_KNOWN_HOSTS", "unused"));
         hosts = new LoopbackHosts(home.resolve("hosts"), version, PASSWORDS);

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two members came back with empty disks and lead the stream; the third, which was away, has all messages. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 final class RefillIT {
     private static final int PORTS = 19_100;
 

@@ -13,10 +13,12 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A healthy cluster, seen over links that carry little: what does not arrive is unknown, and never gone. */
+@Tag("long")
 final class SlowLinkIT {
     private static final Map<String, String> SECRETS = Map.of("SLOW_PASSWORD", "secret");
     private static final int SERVER = 16370;

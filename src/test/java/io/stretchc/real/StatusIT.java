@@ -22,6 +22,7 @@ final class StatusIT {
 
     @ParameterizedTest
     @ValueSource(strings = "2.15.1")
+    @Tag("long")
     void namesTheStateOfARealCluster(String version, @TempDir Path home) throws Exception {
         try (var observed = ObservedCluster.boot(version, home, PORTS);
                 var view = SystemView.connect(ObservedCluster.client(PORTS)

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the files, and in the environment.
  */
 @EnabledOnOs(OS.LINUX) // which has all of 127.0.0.0/8
+@Tag("long")
 final class TakeOverIT {
     private static final Path DOCUMENT = Path.of("src/docs/take-over.md");
     private static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -16,11 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The walkthrough of the documentation, done as it is written, on real servers. */
+@Tag("long")
 final class WalkthroughIT {
     private static final System.Logger LOG = System.getLogger(WalkthroughIT.class.getName());
     private static final Path DOCUMENT = Path.of("src/docs/lost-site.md");
