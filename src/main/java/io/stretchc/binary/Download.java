@@ -20,10 +20,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Downloads a file over HTTP, bounded in size and in total time. */
 final class Download {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Logger LOG = LoggerFactory.getLogger(Download.class);
     private final Map<String, String> environment;
 
     /** Creates a downloader that uses the {@linkplain EnvironmentProxy proxy} of this environment. */
@@ -46,8 +49,10 @@ final class Download {
             }
             return response.statusCode();
         });
+        LOG.debug("Downloading {}", withoutCredentials(address));
         Threads.start("download", download);
         int status = await(download, timeout);
+        LOG.debug("Download of {} ended with HTTP status {}", withoutCredentials(address), status);
         if (status != 200) {
             throw new BinarySourceException("the server answered " + status + " for " + address);
         }
@@ -68,5 +73,11 @@ final class Download {
             throw new BinarySourceException(
                     "not reachable (" + FailureReason.of(e.getCause() == null ? e : e.getCause()) + ")");
         }
+    }
+
+    /** Formats a URL for the log, without user information and query, either of which may hold credentials. */
+    static String withoutCredentials(URI address) {
+        String port = address.getPort() < 0 ? "" : ":" + address.getPort();
+        return address.getScheme() + "://" + address.getHost() + port + address.getRawPath();
     }
 }

@@ -15,12 +15,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Selects the proxy of {@code https_proxy}, except for the hosts in {@code no_proxy}. Both names may be in upper case.
  */
 final class EnvironmentProxy extends ProxySelector {
+    private static final Logger LOG = LoggerFactory.getLogger(EnvironmentProxy.class);
     private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
 
     private final URI proxy;
     private final List<String> noProxyEntries;
@@ -84,13 +88,14 @@ final class EnvironmentProxy extends ProxySelector {
             return List.of(Proxy.NO_PROXY);
         }
         int port = proxy.getPort() < 0 ? HTTP_PORT : proxy.getPort();
+        LOG.debug("Connecting to {} through the proxy {}:{}", target.getHost(), proxy.getHost(), port);
         return List.of(new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.getHost(), port)));
     }
 
     /** An entry is {@code *}, or a host or domain with an optional port. */
     private static boolean matches(String entry, URI target) {
         String host = "." + target.getHost().toLowerCase(Locale.ROOT);
-        int port = target.getPort() < 0 ? 443 : target.getPort();
+        int port = target.getPort() < 0 ? HTTPS_PORT : target.getPort();
         return entry.equals("*") || host.endsWith("." + entry) || (host + ":" + port).endsWith("." + entry);
     }
 

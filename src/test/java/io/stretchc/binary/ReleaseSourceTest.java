@@ -241,4 +241,11 @@ class ReleaseSourceTest {
         assertThat(ReleaseSource.platformName("FreeBSD", "i386")).isEqualTo("freebsd-386");
         assertThat(ReleaseSource.platformName("Linux", "s390x")).isEqualTo("linux-s390x");
     }
+
+    @Test
+    void loggedUrlHasNeitherUserInformationNorQuery() {
+        URI address = URI.create("https://me:hunter2@release.invalid:8443/v2/SHA256SUMS?token=secret");
+
+        assertThat(Download.withoutCredentials(address)).isEqualTo("https://release.invalid:8443/v2/SHA256SUMS");
+    }
 }

@@ -30,6 +30,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The directory of one backup. It contains {@code backup.json} and {@code stream.tar.s2} or {@code stream.arc.s2}, as
@@ -41,6 +43,7 @@ public record StoredBackup(Path directory) {
 
     public static final String MANIFEST = "stretchc.json";
 
+    private static final Logger LOG = LoggerFactory.getLogger(StoredBackup.class);
     private static final List<String> ARCHIVE_NAMES =
             List.of(ArchiveFormat.TAR.fileName(), ArchiveFormat.MESSAGES.fileName());
 
@@ -84,6 +87,7 @@ public record StoredBackup(Path directory) {
                 throws TransferException, IOException {
             Duration unpackTimeout =
                     UNPACK_TIMEOUT.plusSeconds(Math.max(0, file.counts().bytes()) / SLOWEST_BYTES_PER_SECOND);
+            LOG.debug("Restoring stream {} from {}", file.stream(), archive);
             try (InputStream in = new BufferedInputStream(Files.newInputStream(archive), BUFFER_BYTES)) {
                 String answer =
                         transfer.restore(file.stream(), file.request(tags, replicas), unpackTimeout, maxBytes -> {
@@ -95,6 +99,7 @@ public record StoredBackup(Path directory) {
                 if (error.isPresent()) {
                     throw TransferException.permanent(error.get());
                 }
+                LOG.debug("The server has restored stream {}", file.stream());
             }
         }
     }

@@ -27,6 +27,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Backs up streams, each completely or not at all. A backup is written to a staging directory, verified while it
@@ -37,6 +39,7 @@ import java.util.function.LongConsumer;
  * on it reports that. Earlier versions just stop, which shows as a truncated archive.
  */
 public record StreamBackups(BackupDirectory directory, Accounts accounts, InstantSource clock, Settings settings) {
+    private static final Logger LOG = LoggerFactory.getLogger(StreamBackups.class);
     private static final int MAX_ATTEMPTS = 3;
     private static final String INCOMING_FILE = "arriving";
 
@@ -75,11 +78,13 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
                 return attemptBackup(target, failedAttempts, progress);
             } catch (TransferException e) {
                 lastFailure = String.valueOf(e.getMessage());
+                logFailure(target, failedAttempts, lastFailure);
                 if (!e.passing()) {
                     break;
                 }
             } catch (DamagedArchiveException e) {
                 lastFailure = "the archive " + e.getMessage();
+                logFailure(target, failedAttempts, lastFailure);
             } catch (IOException e) {
                 throw new BackupException("The disk is full or cannot be written to.");
             }
@@ -96,6 +101,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
                 && previous.get().live().equals(inspection.get().fingerprint())
                 && previous.get().cluster().equals(target.cluster())) {
             progress.accept(previous.get().state().bytes());
+            LOG.debug("{}/{} is unchanged since its last backup", target.account(), target.stream());
             return new Outcome.Unchanged(previous.get());
         }
         var consumers = new SavedConsumers(inspection, target.consumers());
@@ -103,6 +109,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
         boolean consumersMayBlock = ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(target.version())
                 && (inspection.isEmpty() || consumers.hasUnreachable());
         Scope scope = failedAttempts > 0 && consumersMayBlock ? Scope.MESSAGES_ONLY : Scope.MESSAGES_AND_CONSUMERS;
+        LOG.debug("Requesting the archive of {}/{} with scope {}", target.account(), target.stream(), scope);
         Path staging = directory.createStaging(target.account(), target.stream());
         var createdAt = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         String response;
@@ -148,6 +155,12 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
                 consumers.unreachable(contents.consumers()));
         writeDurably(staging.resolve(StoredBackup.MANIFEST), new BackupCodec().text(manifest));
         directory.publish(target.account(), target.stream());
+        LOG.debug(
+                "Backed up {}/{}: {} bytes, SHA-256 {}",
+                target.account(),
+                target.stream(),
+                archive.bytes(),
+                archive.sha256());
         return new Outcome.Made(manifest);
     }
 
@@ -165,5 +178,14 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
             Channels.newOutputStream(channel).write(text.getBytes(StandardCharsets.UTF_8));
             channel.force(/* metaData= */ true);
         }
+    }
+
+    private static void logFailure(Target target, int earlierFailures, String reason) {
+        LOG.debug(
+                "Attempt {} to back up {}/{} failed: {}",
+                earlierFailures + 1,
+                target.account(),
+                target.stream(),
+                reason);
     }
 }
