@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Searches the binaries on this machine: those that {@code STRETCHC_NATS_SERVER} names, then those on {@code PATH}, then
- * those in the cache. A binary that the user named must work. Any other is skipped with a note if it does not.
+ * Searches the binaries on this machine: those that {@code STRETCHC_NATS_SERVER} names, then those on {@code PATH},
+ * then those in the cache. A binary that the user named must work. Any other is skipped with a note if it does not.
  */
 record LocalBinaries(Map<String, String> environment, BinaryCache cache, VersionProbe probe) {
     static final String VARIABLE = "STRETCHC_NATS_SERVER";

@@ -91,7 +91,9 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
         return Optional.empty();
     }
 
-    /** Returns the version of the stream's leader, which writes the archive; the oldest supported one if it is unknown. */
+    /**
+     * Returns the version of the stream's leader, which writes the archive; the oldest supported one if it is unknown.
+     */
     private static ServerVersion leaderVersion(StreamState stream, ClusterSnapshot snapshot) {
         return Optional.ofNullable(stream.now().leader())
                 .flatMap(snapshot::server)

@@ -65,7 +65,9 @@ record CopiedStream(Path directory, String account, String name) {
         return streams.stream().map(name).distinct().limit(MAX_NAMES_IN_MESSAGE).toList();
     }
 
-    /** Parses a path that ends in {@code ACCOUNT/streams/NAME/meta.inf}; null for any other, such as that of a consumer. */
+    /**
+     * Parses a path that ends in {@code ACCOUNT/streams/NAME/meta.inf}; null for any other, such as that of a consumer.
+     */
     private static @Nullable CopiedStream fromConfigFile(Path configFile) {
         int depth = configFile.getNameCount();
         if (depth < 4 || !configFile.getName(depth - 3).endsWith("streams")) {

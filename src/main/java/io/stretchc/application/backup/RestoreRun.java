@@ -23,10 +23,13 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.Logins;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import io.stretchc.render.BackupView;
+import io.stretchc.render.ByteSizes;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -71,6 +74,10 @@ public record RestoreRun(
         String stream() {
             return backup.file().stream();
         }
+
+        StreamId streamId() {
+            return new StreamId(account, stream());
+        }
         /** Counts the consumers in the archive, and those that are recreated from the manifest. */
         int consumerCount() {
             return backup.contents().consumers().size()
@@ -96,7 +103,7 @@ public record RestoreRun(
             return ExitCode.INVALID;
         }
         checkNoDuplicates(restores);
-        if (checkOnly || credentials == null) {
+        if (credentials == null) {
             printCheckResults(restores);
             return ExitCode.OK;
         }
@@ -145,7 +152,9 @@ public record RestoreRun(
         return selected;
     }
 
-    /** An unreadable backup is selected so that it is reported. Without a manifest, any account may be the right one. */
+    /**
+     * An unreadable backup is selected so that it is reported. Without a manifest, any account may be the right one.
+     */
     private boolean isSelected(BackupSearch.Found candidate) {
         boolean streamMatches =
                 streams.isEmpty() || !candidate.fault().isEmpty() || streams.contains(candidate.stream());
@@ -177,9 +186,9 @@ public record RestoreRun(
     }
 
     private static void checkNoDuplicates(List<PendingRestore> restores) throws BackupException {
-        var byStream = new HashMap<List<String>, PendingRestore>();
+        var byStream = new HashMap<StreamId, PendingRestore>();
         for (PendingRestore pending : restores) {
-            PendingRestore other = byStream.put(List.of(pending.account(), pending.stream()), pending);
+            PendingRestore other = byStream.put(pending.streamId(), pending);
             if (other != null) {
                 throw new BackupException(Messages.text(
                         """
@@ -197,14 +206,14 @@ public record RestoreRun(
             throws QueryFault {
         var refusals = new ArrayList<String>();
         var listedAccounts = new HashSet<String>();
-        var existingStreams = new HashSet<List<String>>();
+        var existingStreams = new HashSet<StreamId>();
         for (PendingRestore pending : restores) {
             if (listedAccounts.add(pending.account())) {
                 new StreamInspector(accounts.query(pending.account()))
                         .streamNames()
-                        .forEach(n -> existingStreams.add(List.of(pending.account(), n)));
+                        .forEach(name -> existingStreams.add(new StreamId(pending.account(), name)));
             }
-            if (existingStreams.contains(List.of(pending.account(), pending.stream()))) {
+            if (existingStreams.contains(pending.streamId())) {
                 refusals.add(Messages.text("""
                         The stream `%s` of `%s` exists already. Delete it first if you want to replace
                         it.""", pending.stream(), pending.account()));
@@ -213,15 +222,15 @@ public record RestoreRun(
                     .flatMap(v -> pending.backup().refusal(v))
                     .ifPresent(refusals::add);
         }
-        refusals.forEach(s -> console.say("refused: " + s));
+        refusals.forEach(refusal -> console.say("refused: " + refusal));
         if (!refusals.isEmpty()) {
             throw new CommandExitException(ExitCode.REFUSED, null);
         }
     }
 
     /**
-     * On some versions, a stream remembers which incarnation of its source a message came from. A restored source is a new
-     * incarnation, so all its messages are sourced again, whichever tool restores it.
+     * On some versions, a stream remembers which incarnation of its source a message came from. A restored source is a
+     * new incarnation, so all its messages are sourced again, whichever tool restores it.
      */
     private void warnOfRepeatedSourcing(
             List<PendingRestore> restores, Accounts accounts, @Nullable ServerVersion version) throws QueryFault {
@@ -309,19 +318,11 @@ public record RestoreRun(
             failure = missingConsumers.create(account);
         }
         if (failure.isPresent()) {
+            Path manifest = missingConsumers.backup().directory().resolve(StoredBackup.MANIFEST);
             throw new CommandExitException(
-                    ExitCode.STOPPED,
-                    Messages.text(
-                            """
+                    ExitCode.STOPPED, Messages.text("""
                     %s was restored without some of its consumers: %s. Their settings and positions are in %s; create
-                    them with `nats consumer add`.""",
-                            stream,
-                            failure.get(),
-                            Messages.shown(missingConsumers
-                                    .backup()
-                                    .directory()
-                                    .resolve(StoredBackup.MANIFEST)
-                                    .toString())));
+                    them with `nats consumer add`.""", stream, failure.get(), Messages.shown(manifest.toString())));
         }
     }
 
@@ -329,7 +330,7 @@ public record RestoreRun(
      * Waits until a restored stream has a leader, all its replicas, its messages and its consumers; empty on a timeout.
      */
     private Optional<StreamInspector.Info> awaitReplicated(
-            PendingRestore pending, StreamInspector streamInfos, ReplicaStores stores) throws QueryFault {
+            PendingRestore pending, StreamInspector inspector, ReplicaStores stores) throws QueryFault {
         BackupManifest.State savedState = pending.backup().file().counts();
         long consumers = pending.backup().contents().consumers().size();
         long deadline = console.clock().nanos()
@@ -337,12 +338,12 @@ public record RestoreRun(
                         .plusSeconds(savedState.bytes() / SLOWEST_BYTES_PER_SECOND)
                         .toNanos();
         while (console.clock().nanos() < deadline) {
-            Optional<StreamInspector.Info> info = streamInfos.info(pending.stream());
+            Optional<StreamInspector.Info> info = inspector.info(pending.stream());
             if (info.isPresent()
                     && info.get().isFullyReplicated()
                     && info.get().consumers() >= consumers
                     && info.get().state().lastSequence() >= savedState.lastSequence()
-                    && (consumers == 0 || streamInfos.countReachableConsumers(pending.stream()) >= consumers)
+                    && (consumers == 0 || inspector.countReachableConsumers(pending.stream()) >= consumers)
                     && hasAllMessagesOnEachReplica(pending, info.get().replicas(), stores)) {
                 return info;
             }
@@ -368,10 +369,10 @@ public record RestoreRun(
                     this user; that needs the system account.""", pending.account() + "/" + pending.stream()));
             return true;
         }
-        return lastSequences.stream()
-                        .filter(last -> last >= savedState.lastSequence())
-                        .count()
-                >= replicas;
+        long completeReplicas = lastSequences.stream()
+                .filter(last -> last >= savedState.lastSequence())
+                .count();
+        return completeReplicas >= replicas;
     }
 
     private static String describeVerified(PendingRestore pending) {
@@ -383,7 +384,7 @@ public record RestoreRun(
                 + ", "
                 + Messages.count(pending.consumerCount(), "consumer")
                 + ", "
-                + BackupView.size(savedState.bytes())
+                + ByteSizes.format(savedState.bytes())
                 + pending.backup().manifest().map(BackupView::consumerCaveat).orElse("");
     }
 }

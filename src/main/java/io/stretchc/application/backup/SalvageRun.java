@@ -103,11 +103,17 @@ public record SalvageRun(
             throws QueryFault, BackupException {
         try (var account = accounts(copied, credentials)) {
             ClusterQuery query = account.query(copied.account());
-            var streamInfos = new StreamInspector(query);
+            var inspector = new StreamInspector(query);
             if (afterSequence > 0) {
-                request(query, "STREAM.PURGE." + copied.name(), "{\"seq\":" + (afterSequence + 1) + "}");
+                request(
+                        query,
+                        "STREAM.PURGE." + copied.name(),
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("seq", afterSequence + 1)
+                                .toString());
             }
-            long messages = messageCount(streamInfos, copied.name());
+            long messages = messageCount(inspector, copied.name());
             if (messages == 0) {
                 console.println("The store has no message of " + Messages.of(copied.name())
                         + (afterSequence > 0 ? " after sequence " + afterSequence : "") + ".");
@@ -116,14 +122,14 @@ public record SalvageRun(
             String name = copied.name();
             if (newName != null && !newName.equals(name)) {
                 name = newName;
-                copyToNewStream(copied, name, messages, query, streamInfos);
+                copyToNewStream(copied, name, messages, query, inspector);
             }
             Outcome outcome = new StreamBackups(backups, account, console.clock()::now, TRANSFER_SETTINGS)
                     .take(new StreamBackups.Target(copied.account(), name, "", version, List.of()), bytes -> {});
             if (outcome instanceof Outcome.Failed failed) {
                 return console.end(ExitCode.STOPPED, Messages.of(name) + " was not saved: " + failed.why() + ".");
             }
-            long savedMessages = messageCount(streamInfos, name);
+            long savedMessages = messageCount(inspector, name);
             console.println(Messages.plain(copied.account()) + " " + Messages.plain(name) + ": "
                     + Messages.count(savedMessages, "message") + " saved in " + outputDirectory);
             console.err()
@@ -142,7 +148,7 @@ public record SalvageRun(
 
     /** Copies the messages to a new stream that sources them, and then removes the source from its configuration. */
     private void copyToNewStream(
-            CopiedStream copied, String name, long messages, ClusterQuery query, StreamInspector streamInfos)
+            CopiedStream copied, String name, long messages, ClusterQuery query, StreamInspector inspector)
             throws QueryFault, BackupException {
         // A stream drops messages whose id it has seen within its duplicate window, so the window is the minimum.
         ObjectNode config = JsonNodeFactory.instance
@@ -158,7 +164,7 @@ public record SalvageRun(
         long copiedMessages = 0;
         long lastProgress = console.clock().nanos();
         while (copiedMessages < messages && console.clock().nanos() - lastProgress < STALL_TIMEOUT.toNanos()) {
-            long count = messageCount(streamInfos, name);
+            long count = messageCount(inspector, name);
             if (count > copiedMessages) {
                 copiedMessages = count;
                 lastProgress = console.clock().nanos();
@@ -168,12 +174,8 @@ public record SalvageRun(
         request(query, "STREAM.UPDATE." + name, config.toString());
     }
 
-    private static long messageCount(StreamInspector streamInfos, String stream) throws QueryFault {
-        return streamInfos
-                .info(stream)
-                .map(StreamInspector.Info::state)
-                .map(s -> s.messages())
-                .orElse(0L);
+    private static long messageCount(StreamInspector inspector, String stream) throws QueryFault {
+        return inspector.info(stream).map(info -> info.state().messages()).orElse(0L);
     }
 
     private static LiveAccounts accounts(CopiedStream copied, Login credentials) {

@@ -1,7 +1,7 @@
 package io.stretchc.application.backup;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.render.BackupView;
+import io.stretchc.render.ByteSizes;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -45,8 +45,8 @@ final class TransferProgress {
 
     static String formatLine(String activity, long transferred, long totalBytes, long elapsedNanos) {
         double bytesPerSecond = transferred / Math.max(1e-3, elapsedNanos / 1e9);
-        String line = activity + ": " + BackupView.size(transferred) + " of "
-                + BackupView.size(Math.max(transferred, totalBytes)) + ", " + BackupView.size((long) bytesPerSecond)
+        String line = activity + ": " + ByteSizes.format(transferred) + " of "
+                + ByteSizes.format(Math.max(transferred, totalBytes)) + ", " + ByteSizes.format((long) bytesPerSecond)
                 + "/s";
         if (totalBytes <= 0 || bytesPerSecond <= 0) {
             return line;

@@ -25,8 +25,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@code apply} for one plan in a separate process. To prove that an interruption is harmless, a {@link Supervisor}
- * can kill the process, which is then started again until it exits by itself.
+ * Runs {@code apply} for one plan in a separate process. To prove that an interruption is harmless, a {@link
+ * Supervisor} can kill the process, which is then started again until it exits by itself.
  */
 final class DrillApply {
     private static final int MAX_KILLS = 400;
@@ -160,8 +160,8 @@ final class DrillApply {
     }
 
     /**
-     * Computes the duration of each step from a journal. A step that several runs executed appears once, with the sum of
-     * their times. After a kill the overhead of stretchc is unknown, because only the last run reports its own.
+     * Computes the duration of each step from a journal. A step that several runs executed appears once, with the sum
+     * of their times. After a kill the overhead of stretchc is unknown, because only the last run reports its own.
      */
     static AppliedPlan summarize(List<Entry> journal, String scenario, int kills, int attempts) {
         var steps = new LinkedHashMap<StepId, AppliedPlan.StepTime>();

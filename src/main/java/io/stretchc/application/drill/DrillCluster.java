@@ -63,8 +63,9 @@ record DrillCluster(DrillSession session, Logins credentials) {
     }
 
     /**
-     * Moves the meta leader, and the leader of every stream with a current replica there, into the target site. From 2.11
-     * on, a leader can be told its successor; up to 2.10, it is made to step down until the right server is elected.
+     * Moves the meta leader, and the leader of every stream with a current replica there, into the target site. From
+     * 2.11 on, a leader can be told its successor; up to 2.10, it is made to step down until the right server is
+     * elected.
      *
      * @return a description of the leaders that are still elsewhere; empty if there are none
      */

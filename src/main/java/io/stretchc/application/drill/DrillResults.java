@@ -85,8 +85,8 @@ final class DrillResults {
     }
 
     /**
-     * Replaces the expected losses by those in the loss report of a recovery plan. A stream that kept its quorum must not
-     * lose anything.
+     * Replaces the expected losses by those in the loss report of a recovery plan. A stream that kept its quorum must
+     * not lose anything.
      */
     void recordLossReport(Plan plan) {
         var survivingSequences = new TreeMap<String, Long>();
@@ -142,8 +142,8 @@ final class DrillResults {
     }
 
     /**
-     * Records the streams that lost their messages because a plan restarted the only server that had them in memory. The
-     * plan warns of this.
+     * Records the streams that lost their messages because a plan restarted the only server that had them in memory.
+     * The plan warns of this.
      *
      * @param before the cluster before the plan was applied
      */

@@ -38,6 +38,7 @@ public record DrillRun(
         DrillRequest options,
         String topologyFile,
         @Nullable ServerVersion requestedVersion) {
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(30);
     /**
      * Runs a drill and writes its reports.
      *
@@ -83,9 +84,17 @@ public record DrillRun(
             deleteEarlierResults(outputDirectory);
             Path absoluteDirectory = outputDirectory.toAbsolutePath().normalize();
             String lab = "drill-" + topology.backbone().name() + "-" + version;
-            var declared = new DrillTopology(console, topologyFile, absoluteDirectory);
+            var editableTopology = new DrillTopology(console, topologyFile, absoluteDirectory);
             var session = new DrillSession(
-                    console, options, declared, topology, target, absoluteDirectory, lab, shell, new DrillResults());
+                    console,
+                    options,
+                    editableTopology,
+                    topology,
+                    target,
+                    absoluteDirectory,
+                    lab,
+                    shell,
+                    new DrillResults());
             return runAndReport(session, scenario, script);
         } catch (IOException e) {
             throw CommandExitException.unwritten(outputDirectory, e);
@@ -125,7 +134,7 @@ public record DrillRun(
             if (!options.keepLab() && !interrupted.get()) {
                 shell.run("end", labDown, ExitCode.OK);
             }
-            onExit.closeOrAwait(Duration.ofSeconds(30));
+            onExit.closeOrAwait(CLEANUP_TIMEOUT);
         }
         DrillReport report = session.results().report(session, scenario, script.subtitle(session.target()));
         Path outputDirectory = session.outputDirectory();

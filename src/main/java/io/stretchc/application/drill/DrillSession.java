@@ -376,8 +376,8 @@ record DrillSession(
     }
 
     /**
-     * Returns whether the server version can run without a site that will return with its data. From 2.12.14 and 2.14.4 up
-     * to 2.15 it cannot: only stand-ins restore the quorum, and they cannot be withdrawn when the originals return.
+     * Returns whether the server version can run without a site that will return with its data. From 2.12.14 and 2.14.4
+     * up to 2.15 it cannot: only stand-ins restore the quorum, and they cannot be withdrawn when the originals return.
      */
     boolean supportsTemporaryFailover() {
         return Stream.of(Technique.ARBITER, Technique.NEW_SERVERS, Technique.RESCUE)

@@ -90,8 +90,9 @@ record DrillStreams(DrillSession session) {
     }
 
     /**
-     * Repeats a create request until it succeeds. A request without a response may have been executed. Its repetition then
-     * fails with "name in use", because the server has added defaults to the configuration, and that counts as success.
+     * Repeats a create request until it succeeds. A request without a response may have been executed. Its repetition
+     * then fails with "name in use", because the server has added defaults to the configuration, and that counts as
+     * success.
      */
     private void requestUntilAccepted(String api, String payload) throws DrillException {
         DrillShell.await(() -> {

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The site that a drill disrupts, and where it places its streams.
  *
  * @param servers the voters of the site
- * @param minorityElsewhereTags the tags of the stretched placement with the fewest servers outside the site; empty if no
- *     placement is stretched
- * @param majorityElsewhereTags the tags of the stretched placement with the most servers outside the site; empty if fewer
- *     than two placements are stretched
+ * @param minorityElsewhereTags the tags of the stretched placement with the fewest servers outside the site; empty if
+ *     no placement is stretched
+ * @param majorityElsewhereTags the tags of the stretched placement with the most servers outside the site; empty if
+ *     fewer than two placements are stretched
  * @param account the account of the load's streams; empty if the topology has none
  */
 record DrillTarget(

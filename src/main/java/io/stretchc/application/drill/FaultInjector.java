@@ -85,8 +85,8 @@ final class FaultInjector implements DrillApply.Supervisor {
     }
 
     /**
-     * Injects the faults whose moment was missed, because the last steps were quick or there was no plan, and waits until
-     * all faults have ended.
+     * Injects the faults whose moment was missed, because the last steps were quick or there was no plan, and waits
+     * until all faults have ended.
      *
      * @return whether any were missed
      */
@@ -227,7 +227,9 @@ final class FaultInjector implements DrillApply.Supervisor {
         }
     }
 
-    /** Sends SIGSTOP to a server. A separate shell sends SIGCONT, so the server resumes even if the drill ends early. */
+    /**
+     * Sends SIGSTOP to a server. A separate shell sends SIGCONT, so the server resumes even if the drill ends early.
+     */
     private void pauseServer(InjectedFault fault) throws DrillException {
         List<LocalServer> named = session.labState().servers().stream()
                 .filter(server -> server.name().text().equals(fault.target()))

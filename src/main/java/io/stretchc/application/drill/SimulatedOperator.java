@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Acts as the on-call operator of a random drill, who does only what stretchc suggests: resumes an {@code apply} that
- * stopped, plans again after a refusal, and follows the next steps of {@code status}. If that does not lead to a healthy
- * cluster within ten minutes, the cluster is wedged and the drill fails.
+ * stopped, plans again after a refusal, and follows the next steps of {@code status}. If that does not lead to a
+ * healthy cluster within ten minutes, the cluster is wedged and the drill fails.
  *
  * <p>Decisions rest on exit codes, the JSON of {@code status} and observations. The only thing taken from the text of a
  * refusal is a suggested command line, which is run as printed.
@@ -208,8 +208,8 @@ final class SimulatedOperator {
     }
 
     /**
-     * Follows the next steps of {@code status} until the cluster is healthy and {@code plan} has nothing to do. Undeclared
-     * streams that a recovery scaled down are scaled up again.
+     * Follows the next steps of {@code status} until the cluster is healthy and {@code plan} has nothing to do.
+     * Undeclared streams that a recovery scaled down are scaled up again.
      */
     void followStatusUntilHealthy(Phase phase) throws DrillException {
         long deadline = System.nanoTime() + WEDGE_TIMEOUT.toNanos();
@@ -259,8 +259,8 @@ final class SimulatedOperator {
     }
 
     /**
-     * Chooses among suggested {@code plan} command lines, and returns the arguments of the chosen one. The operator knows
-     * whether the loss is permanent, and prefers the command that says so.
+     * Chooses among suggested {@code plan} command lines, and returns the arguments of the chosen one. The operator
+     * knows whether the loss is permanent, and prefers the command that says so.
      */
     private Optional<List<String>> choosePlan(List<String> commands) {
         List<List<String>> candidates =

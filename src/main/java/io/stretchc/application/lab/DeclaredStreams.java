@@ -65,8 +65,8 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
     }
 
     /**
-     * A new meta leader does not know the tags and the storage of every server yet (seen in the first second on 2.10.27),
-     * and for a moment there may be no leader at all.
+     * A new meta leader does not know the tags and the storage of every server yet (seen in the first second on
+     * 2.10.27), and for a moment there may be no leader at all.
      */
     private static boolean isTransient(JetStreamApiError error) {
         return error.is(ErrorCode.NO_SUITABLE_PEERS) || error.is(ErrorCode.CLUSTER_UNAVAILABLE);

@@ -85,8 +85,8 @@ public final class LabView {
     }
 
     /**
-     * Selects all running processes and the stopped servers. Stopped standbys are left out, and so is a server that runs
-     * under the configuration that it had as a replacement.
+     * Selects all running processes and the stopped servers. Stopped standbys are left out, and so is a server that
+     * runs under the configuration that it had as a replacement.
      */
     static List<LocalServer> listedServers(List<LocalServer> all, Collection<LocalServer> running) {
         Set<String> runningLabels = running.stream().map(LocalServer::label).collect(Collectors.toSet());
@@ -96,7 +96,9 @@ public final class LabView {
                 .toList();
     }
 
-    /** Describes the partitions between running servers as {@code a, b | c}, grouping servers that miss the same peers. */
+    /**
+     * Describes the partitions between running servers as {@code a, b | c}, grouping servers that miss the same peers.
+     */
     private static List<String> describePartitions(LabState lab, Collection<LocalServer> running) {
         Set<String> runningLabels = running.stream().map(LocalServer::label).collect(Collectors.toSet());
         var unreachablePeers = new TreeMap<String, TreeSet<String>>();

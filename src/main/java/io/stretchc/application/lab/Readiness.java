@@ -30,8 +30,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the clusters of a lab are ready. A cluster is ready when its servers are reachable, its meta group has one
- * leader and counts each of them as a current peer, and every stream has a leader and current replicas.
+ * Waits until the clusters of a lab are ready. A cluster is ready when its servers are reachable, its meta group has
+ * one leader and counts each of them as a current peer, and every stream has a leader and current replicas.
  */
 public final class Readiness {
     static final Duration POLL_INTERVAL = Duration.ofMillis(150);
@@ -74,8 +74,8 @@ public final class Readiness {
     /**
      * Starts the timeout.
      *
-     * @param gatewayClusters other clusters that must be reachable through gateways before streams are created: when two
-     *     meta groups with streams meet, one of them loses its streams
+     * @param gatewayClusters other clusters that must be reachable through gateways before streams are created: when
+     *     two meta groups with streams meet, one of them loses its streams
      */
     public Readiness(Console console, Lab lab, Duration timeout, List<String> gatewayClusters) {
         this.console = console;

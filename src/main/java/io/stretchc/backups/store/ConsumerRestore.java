@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Recreates the durable consumers that the manifest of a backup has and its archive lacks. Up to 2.14, an archive has only
- * the consumers that are stored on the stream leader; from 2.15 on, it has none if any was unreachable.
+ * Recreates the durable consumers that the manifest of a backup has and its archive lacks. Up to 2.14, an archive has
+ * only the consumers that are stored on the stream leader; from 2.15 on, it has none if any was unreachable.
  */
 public record ConsumerRestore(StoredBackup.Whole backup) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -17,11 +17,6 @@ public final class TransferException extends Exception {
         this.error = error;
     }
 
-    // REMOVE: use TransferException.retryable, permanent or of
-    public TransferException(boolean retryable, String message) {
-        this(message, retryable, null);
-    }
-
     /** Creates a failure after which another attempt may succeed. */
     public static TransferException retryable(String message) {
         return new TransferException(message, /* retryable= */ true, null);
@@ -31,7 +26,10 @@ public final class TransferException extends Exception {
         return new TransferException(message, /* retryable= */ false, null);
     }
 
-    /** Wraps an error that the server reported after the last chunk. A restore is not repeated then, whatever the status. */
+    /**
+     * Wraps an error that the server reported after the last chunk. A restore is not repeated then, whatever the
+     * status.
+     */
     static TransferException permanent(JetStreamApiError error) {
         return new TransferException(error.text(), /* retryable= */ false, error);
     }

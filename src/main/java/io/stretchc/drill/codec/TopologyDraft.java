@@ -22,7 +22,9 @@ public final class TopologyDraft {
     /** The name of the stream that {@link TopologyChange#FIVE_REPLICAS} adds. */
     public static final String FIVE_REPLICA_STREAM = "five";
 
+    /** The account that {@link TopologyChange#ACCOUNT} adds. */
     private static final String NEW_ACCOUNT = "NIGHT";
+
     private static final String NEW_ACCOUNT_NKEY = "UABB22DG2FQRLOXXWOKZVDYBFODAHSED727MM6LSAU7K4WWYWDRX25K6";
     private static final int NEW_STREAM_LIMIT = 50;
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The script of a random drill: its streams, what is lost or changed, and the injected faults. The seed and the topology
- * decide all of it, so a seed reproduces a drill on any server version.
+ * The script of a random drill: its streams, what is lost or changed, and the injected faults. The seed and the
+ * topology decide all of it, so a seed reproduces a drill on any server version.
  *
- * @param plannedChange whether the drill consists of planned changes, in which servers are lost only by an injected fault;
- *     otherwise it begins with a loss
+ * @param plannedChange whether the drill consists of planned changes, in which servers are lost only by an injected
+ *     fault; otherwise it begins with a loss
  * @param lostScope the sites and servers that are lost together, as an encoded {@link FailureScope}
  * @param permanentLoss whether they are declared lost; otherwise they return with their data
  * @param disksWiped whether their disks are wiped too; only after a permanent loss

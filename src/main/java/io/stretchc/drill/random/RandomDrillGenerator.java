@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /**
  * Derives a {@link RandomDrill} from a seed and a topology.
  *
- * <p>The name of each decision is hashed with the seed. Changing a name, a probability or the order of a list of choices
- * therefore changes the drills of existing seeds.
+ * <p>The name of each decision is hashed with the seed. Changing a name, a probability or the order of a list of
+ * choices therefore changes the drills of existing seeds.
  */
 final class RandomDrillGenerator {
     private static final int MAX_STREAMS = 8;

@@ -138,8 +138,8 @@ final class DrillCharts {
     }
 
     /**
-     * Chooses a round scale of about 1.5 times the median at most. Clients catch up so fast after an outage that those bars
-     * would dwarf the others.
+     * Chooses a round scale of about 1.5 times the median at most. Clients catch up so fast after an outage that those
+     * bars would dwarf the others.
      */
     private static int chooseScale(List<Integer> acksPerSecond) {
         List<Integer> sorted =

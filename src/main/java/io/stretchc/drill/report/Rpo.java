@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * The recovery point that a drill achieved. Losing a message that no survivor had is the expected cost of losing a site;
- * any other loss violates a guarantee.
+ * The recovery point that a drill achieved. Losing a message that no survivor had is the expected cost of losing a
+ * site; any other loss violates a guarantee.
  *
  * @param lost the number of acknowledged messages that are lost
  * @param lostUnexpectedly how many of those a survivor held, or were acknowledged after the loss

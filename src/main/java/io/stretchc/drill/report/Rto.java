@@ -73,8 +73,8 @@ public record Rto(
     }
 
     /**
-     * The failover plan restores all replicas, unless some stream recovered only after it, and so needed the failback. A site
-     * that was started manually counts as replicated once it is verified.
+     * The failover plan restores all replicas, unless some stream recovered only after it, and so needed the failback.
+     * A site that was started manually counts as replicated once it is verified.
      */
     private static Optional<Long> timeOfFullReplication(List<Milestone> milestones, long recoveredAt) {
         Optional<Long> failback = timeOf(milestones, Milestone.Kind.FAILBACK_APPLIED);

@@ -32,7 +32,8 @@ public record ClientView(LedgerIndex ledger) {
     }
 
     /**
-     * Returns the timeline of each stream, in the order of the ledger. Only outages that overlap the given period count.
+     * Returns the timeline of each stream, in the order of the ledger. Only outages that overlap the given period
+     * count.
      *
      * @param from the start of the disruption
      * @param until the end of the recovery

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The content of a ledger, accumulated entry by entry. The entries themselves are not kept, so that a ledger with millions
- * of lines fits into memory. An entry that contradicts the earlier ones is rejected.
+ * The content of a ledger, accumulated entry by entry. The entries themselves are not kept, so that a ledger with
+ * millions of lines fits into memory. An entry that contradicts the earlier ones is rejected.
  */
 public final class LedgerIndex {
     private final Header header;

@@ -3,9 +3,9 @@ package io.stretchc.lab.ledger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a follower's replica differs from the leader's. A replica that ends earlier is behind, and may catch up. A replica
- * that differs at a sequence has diverged permanently. A message of another publisher that only one replica has does not
- * count, because the replicas are read one after another while that publisher may continue.
+ * How a follower's replica differs from the leader's. A replica that ends earlier is behind, and may catch up. A
+ * replica that differs at a sequence has diverged permanently. A message of another publisher that only one replica has
+ * does not count, because the replicas are read one after another while that publisher may continue.
  *
  * @param behind the number of messages that the leader has after the follower's last one
  * @param divergence null if the follower has not diverged

@@ -14,8 +14,8 @@ public enum StreamKind {
     @JsonProperty("latest")
     LATEST,
     /**
-     * The stream keeps messages until its consumers acknowledge them, as a work queue or by interest. A message that was
-     * delivered is not lost.
+     * The stream keeps messages until its consumers acknowledge them, as a work queue or by interest. A message that
+     * was delivered is not lost.
      */
     @JsonProperty("queue")
     QUEUE

@@ -93,9 +93,10 @@ public final class Load {
         ledger.begin(header);
         ScheduledExecutorService executor = Threads.timers("load", 2);
         try {
-            connect(header, executor);
+            createWriters(header, executor);
+            createConsumers();
             var threads = new ArrayList<Thread>();
-            consumers.forEach(d -> threads.add(Threads.start("consumer", d)));
+            consumers.forEach(consumer -> threads.add(Threads.start("consumer", consumer)));
             startWriters(executor);
             timers.add(executor.scheduleAtFixedRate(() -> progressListener.accept(progress()), 1, 1, TimeUnit.SECONDS));
             boolean stoppedEarly = stop.await(settings.duration().toNanos(), TimeUnit.NANOSECONDS);
@@ -152,7 +153,7 @@ public final class Load {
                 settings.run(), wallClock.instant(), settings.account(), transport.cluster(), streams, writerEntries);
     }
 
-    private void connect(Header header, ScheduledExecutorService executor) throws StretchcException {
+    private void createWriters(Header header, ScheduledExecutorService executor) throws StretchcException {
         List<String> streamNames =
                 header.streams().stream().map(Header.Stream::name).toList();
         for (LoadSite site : settings.sites()) {
@@ -175,6 +176,9 @@ public final class Load {
                 }
             }
         }
+    }
+
+    private void createConsumers() throws StretchcException {
         for (StreamSetup setup : settings.streams()) {
             if (setup.hasConsumer()) {
                 LoadTransport.Subscription subscription = transport.subscribe(setup.name(), CONSUMER);

@@ -19,6 +19,7 @@ import io.stretchc.language.topology.UserSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts a topology to run as a lab. Everything that a recovery depends on is kept: names, tags, domains, accounts,
- * limits and routes. Whatever reaches beyond this machine, or needs something that is not on it, is replaced or omitted:
+ * limits and routes. Whatever reaches beyond this machine, or needs something that is not on it, is replaced or
+ * omitted:
  *
  * <ul>
  *   <li>Every server listens only on an address of this machine, and keeps its store in the lab's directory.
@@ -79,8 +81,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
         boolean useNamespaces = networking == Networking.NAMESPACES;
         var notes = new ArrayList<String>();
         List<ClusterModel> clusters = topology.clusters();
-        if (clusters.stream()
-                .anyMatch(c -> !c.tls().equals(LabTls.retained(c.tls(), c.servers(), s -> Layout.LOOPBACK)))) {
+        if (clusters.stream().anyMatch(LabTopology::losesTls)) {
             notes.add("TLS is left out, except for routes whose certificates are here and valid for 127.0.0.1.");
         }
         if (useNamespaces && clusters.stream().anyMatch(c -> c.gateway() != null)) {
@@ -102,9 +103,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
             notes.add("The login of routes is left out: the lab listens on this machine only.");
         }
         if (clusters.stream().anyMatch(c -> !c.access().hubs().isEmpty())
-                || servers.stream()
-                        .anyMatch(s -> !withoutSetting(s.extra(), "leafnodes", "remotes")
-                                .equals(s.extra()))) {
+                || servers.stream().anyMatch(LabTopology::hasExtraLeafRemotes)) {
             notes.add("Leaf connections to other clusters are left out: those are not part of the lab.");
         }
         return notes;
@@ -193,14 +192,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                         .toList()
                 : servers.stream().map(ServerModel::route).toList();
         List<ClusterModel.LeafRemote> remotes = cluster.remotes().stream()
-                .map(r -> new ClusterModel.LeafRemote(
-                        r.account(),
-                        r.addresses().stream()
-                                .map(a -> addresses.getOrDefault(a, a))
-                                .toList(),
-                        authenticatesWithKey(r) ? LEAF_KEY_FILE : null,
-                        null,
-                        false))
+                .map(remote -> adaptRemote(remote, addresses))
                 .toList();
         return new ClusterModel(
                 cluster.name(),
@@ -246,6 +238,10 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
 
     private ServerModel adaptServer(ClusterModel cluster, ServerModel server) {
         Layout.Endpoint endpoint = layout.endpointOf(cluster, server);
+        Path defaultStore = stores.resolve(cluster.directory())
+                .resolve(server.role().directory())
+                .resolve(server.name().text());
+        Path store = Objects.requireNonNullElse(endpoint.store(), defaultStore);
         return new ServerModel(
                 server.name(),
                 server.role(),
@@ -253,14 +249,9 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 server.home(),
                 endpoint.host(),
                 endpoint.host(),
-                false,
+                /* advertise= */ false,
                 endpoint.ports(),
-                Objects.requireNonNullElseGet(
-                                endpoint.store(),
-                                () -> stores.resolve(cluster.directory())
-                                        .resolve(server.role().directory())
-                                        .resolve(server.name().text()))
-                        .toString(),
+                store.toString(),
                 new Monitoring(null, server.monitoring().basePath()),
                 server.limits(),
                 server.votes(),
@@ -280,25 +271,28 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
         List<StreamSpec> streams = isBackbone ? topology.source().streams() : List.of();
         String prefix = userPrefix(cluster.access());
         var accounts = new ArrayList<AccountSpec>();
-        for (AccountSpec a : cluster.access().accounts()) {
+        for (AccountSpec account : cluster.access().accounts()) {
             var users = new ArrayList<UserSpec>();
-            a.users().stream()
-                    .filter(u -> u.user() != null || u.nkey() != null)
-                    .forEach(u -> users.add(withLabPassword(u)));
-            users.add(labUser(prefix, a.name()));
-            accounts.add(a.with(users, a.global() ? Setting.Block.EMPTY : a.extra()));
+            for (UserSpec user : account.users()) {
+                if (user.user() != null || user.nkey() != null) {
+                    users.add(withLabPassword(user));
+                }
+            }
+            users.add(labUser(prefix, account.name()));
+            accounts.add(account.with(users, account.global() ? Setting.Block.EMPTY : account.extra()));
         }
-        Stream.concat(
-                        streams.stream().map(StreamSpec::account),
-                        cluster.remotes().stream().map(ClusterModel.LeafRemote::account))
-                .distinct()
-                .filter(n -> accounts.stream().noneMatch(a -> a.name().equals(n)))
-                .toList()
-                .forEach(n -> accounts.add(new AccountSpec(n, false, List.of(labUser(prefix, n)))));
+        var usedAccounts = new LinkedHashSet<AccountName>();
+        streams.forEach(stream -> usedAccounts.add(stream.account()));
+        cluster.remotes().forEach(remote -> usedAccounts.add(remote.account()));
+        for (AccountName name : usedAccounts) {
+            if (accounts.stream().noneMatch(account -> account.name().equals(name))) {
+                accounts.add(new AccountSpec(name, /* system= */ false, List.of(labUser(prefix, name))));
+            }
+        }
         if (accounts.stream().noneMatch(AccountSpec::system)) {
             boolean taken = accounts.stream().anyMatch(a -> a.name().text().equals("SYS"));
             var system = new AccountName(taken ? "SYS_LAB" : "SYS");
-            accounts.add(new AccountSpec(system, true, List.of(labUser(prefix, system))));
+            accounts.add(new AccountSpec(system, /* system= */ true, List.of(labUser(prefix, system))));
         }
         if (isBackbone && hasLeafWithKey(topology)) {
             addLeafUser(accounts, cluster.leafAccount());
@@ -339,5 +333,22 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 ? user.password()
                 : new Password.Environment(PASSWORD_VARIABLE);
         return new UserSpec(user.user(), password, user.nkey(), user.permissions(), user.context(), user.extra());
+    }
+
+    private static ClusterModel.LeafRemote adaptRemote(
+            ClusterModel.LeafRemote remote, Map<HostPort, HostPort> addresses) {
+        List<HostPort> labAddresses = remote.addresses().stream()
+                .map(address -> addresses.getOrDefault(address, address))
+                .toList();
+        String keyFile = authenticatesWithKey(remote) ? LEAF_KEY_FILE : null;
+        return new ClusterModel.LeafRemote(remote.account(), labAddresses, keyFile, null, /* tls= */ false);
+    }
+
+    private static boolean losesTls(ClusterModel cluster) {
+        return !cluster.tls().equals(LabTls.retained(cluster.tls(), cluster.servers(), server -> Layout.LOOPBACK));
+    }
+
+    private static boolean hasExtraLeafRemotes(ServerModel server) {
+        return !withoutSetting(server.extra(), "leafnodes", "remotes").equals(server.extra());
     }
 }

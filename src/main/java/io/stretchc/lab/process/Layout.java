@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Assigns an address and ports on this machine to each server of a lab.
  *
- * @param endpoints by the relative path of the server's configuration, because a stand-in has the name of another server
+ * @param endpoints by the relative path of the server's configuration, because a stand-in has the name of another
+ *     server
  */
 record Layout(Map<String, Endpoint> endpoints) {
     /** The address of all servers, unless each has a network namespace. */
@@ -121,8 +122,8 @@ record Layout(Map<String, Endpoint> endpoints) {
     }
 
     /**
-     * Lays out the new topology of an existing lab. Its servers keep their endpoints, and new ones get free endpoints. A
-     * lab that uses the ports of its topology continues to do so, even where they change.
+     * Lays out the new topology of an existing lab. Its servers keep their endpoints, and new ones get free endpoints.
+     * A lab that uses the ports of its topology continues to do so, even where they change.
      */
     static Layout afterChange(LabState lab, List<ClusterModel> clusters) throws LocalServerException {
         var chooser = new ChangeChooser(lab, clusters);

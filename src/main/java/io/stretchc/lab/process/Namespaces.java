@@ -192,7 +192,9 @@ final class Namespaces {
         runOrFail("ip link set %s up", link);
     }
 
-    /** Attaches an interface that cannot reach other isolated ones, so that no site forwards packets between two others. */
+    /**
+     * Attaches an interface that cannot reach other isolated ones, so that no site forwards packets between two others.
+     */
     static void attachIsolated(String link, String bridge) throws LocalServerException {
         runOrFail("ip link set %s master %s", link, bridge);
         runOrFail("ip link set %s type bridge_slave isolated on", link);
