@@ -27,7 +27,7 @@ record DrillCluster(DrillSession session, Logins credentials) {
             Duration.ofMillis(250), Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(5), 4);
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration LEADER_MOVE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration LEADER_MOVE_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration LEADER_MOVE_POLL_INTERVAL = Duration.ofMillis(700);
     private static final String META_STEP_DOWN = "META.LEADER.STEPDOWN";
 

@@ -65,9 +65,9 @@ record DrillSession(
     private static final Duration WARM_UP_TIME = Duration.ofSeconds(4);
     private static final Duration HOLD_TIME = Duration.ofSeconds(3);
     private static final Duration LOAD_EXIT_TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration PLAN_RETRY_TIMEOUT = Duration.ofSeconds(180);
+    private static final Duration PLAN_RETRY_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration PLAN_RETRY_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration VERIFY_RETRY_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration VERIFY_RETRY_TIMEOUT = Duration.ofMinutes(1);
     private static final int MAX_APPLY_ATTEMPTS = 4;
     private static final String REPLICAS_CURRENT_INVARIANT = "IV203";
     private static final String PREFERRED_LEADERS_INVARIANT = "IV208";

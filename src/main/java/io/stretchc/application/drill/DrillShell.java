@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Runs stretchc commands as an operator would type them, and records each as a stage of the drill. */
 final class DrillShell {
     private static final int MAX_KEPT_LINES = 12;
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(180);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** Begins the progress lines that a command prints when its output is not a terminal. */

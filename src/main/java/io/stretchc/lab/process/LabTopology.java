@@ -63,8 +63,10 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
             "authorization", "`authorization` is left out: the lab has logins of its own."));
 
     /** The lab's user may do everything, whatever the default permissions of an account say. */
-    private static final Permissions ALL_PERMISSIONS =
-            new Permissions(new AllowDeny(List.of(">"), List.of()), new AllowDeny(List.of(">"), List.of()), false);
+    private static final Permissions ALL_PERMISSIONS = new Permissions(
+            new AllowDeny(List.of(">"), List.of()),
+            new AllowDeny(List.of(">"), List.of()),
+            /* allowResponses= */ false);
 
     /**
      * Returns the topology of a lab.
