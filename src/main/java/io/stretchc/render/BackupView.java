@@ -120,9 +120,4 @@ public record BackupView(List<Line> lines) {
         manifest.files().forEach(file -> json.put(file.name(), file.sha256()));
         return json;
     }
-
-    // REMOVE: ByteSizes.format
-    public static String size(long bytes) {
-        return ByteSizes.format(bytes);
-    }
 }
