@@ -7,6 +7,8 @@ import io.stretchc.backups.store.StoredBackup;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.backups.store.TransferException;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
@@ -30,21 +32,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The backups that a plan restores streams from. All of them are read to their end before the first step. */
+/** The backups from which a plan restores streams. Each is verified in full before the first step. */
 final class ApplyBackups {
-    private static final String PASSING = ".*/(10005|10008|10023|10074|10130|10226) .*";
 
     private final Plan plan;
     private final @Nullable String directory;
-    private final TreeMap<StreamId, StoredBackup.Whole> whole = new TreeMap<>();
+    private final TreeMap<StreamId, StoredBackup.Whole> verified = new TreeMap<>();
 
     ApplyBackups(Plan plan, @Nullable String directory) {
         this.plan = plan;
         this.directory = directory;
     }
 
-    /** The backups that the plan names, so that making the plan again gives the same plan. */
-    SortedMap<StreamId, Backup> kept() {
+    /** Returns the backups that the plan names, so that planning again can give the same plan. */
+    SortedMap<StreamId, Backup> plannedBackups() {
         var kept = new TreeMap<StreamId, Backup>();
         for (Step step : plan.steps()) {
             StreamId stream = step.action().stream();
@@ -56,44 +57,45 @@ final class ApplyBackups {
         return kept;
     }
 
-    /** Reads the backups of the streams that are still to be restored; refuses one that differs from what the plan was made with. */
-    void check(Progress progress) throws ApplyFailure {
+    /** Verifies the backups that are still to be restored, and refuses one that is not the one in the plan. */
+    void verifyPending(Progress progress) throws ApplyFailure {
         for (Step step : plan.steps()) {
             StreamId stream = step.action().stream();
             Backup backup = step.action().backup();
             if (stream != null && backup != null && !progress.done(step.id())) {
-                check(stream, backup);
+                verify(stream, backup);
             }
         }
     }
 
-    private void check(StreamId stream, Backup backup) throws ApplyFailure {
+    private void verify(StreamId stream, Backup backup) throws ApplyFailure {
         if (directory == null) {
             throw ApplyFailure.refused("""
                     The plan restores the stream `%s` from a backup. Name the directory of the backups with
                     `--backups`.""", stream.name());
         }
         try {
-            StoredBackup.Whole found = new StoredBackup(inside(directory, backup.path())).check();
-            if (!found.sha256().equals(backup.sha256())
-                    || !found.file().stream().equals(stream.name())) {
+            StoredBackup.Whole verifiedBackup = new StoredBackup(resolveInside(directory, backup.path())).check();
+            if (!verifiedBackup.sha256().equals(backup.sha256())
+                    || !verifiedBackup.file().stream().equals(stream.name())) {
                 throw ApplyFailure.refused("""
                         The backup in `%s` is not the one that the plan was made with. Make the plan
-                        again.""", found.directory());
+                        again.""", verifiedBackup.directory());
             }
-            whole.put(stream, found);
+            verified.put(stream, verifiedBackup);
         } catch (BackupException e) {
             throw ApplyFailure.refused("%s", e.getMessage());
         }
     }
 
-    /** The plan comes from elsewhere, so a path in it must not lead out of the directory. */
-    private static Path inside(String directory, String path) throws BackupException {
+    /** Resolves the path of a backup. The plan is untrusted input, so the path must not lead out of the directory. */
+    private static Path resolveInside(String directory, String path) throws BackupException {
         try {
             Path root = Path.of(directory).normalize();
-            Path at = root.resolve(path).normalize();
-            if (at.startsWith(root) || (root.toString().isEmpty() && !at.startsWith("..") && !at.isAbsolute())) {
-                return at;
+            Path resolved = root.resolve(path).normalize();
+            if (resolved.startsWith(root)
+                    || (root.toString().isEmpty() && !resolved.startsWith("..") && !resolved.isAbsolute())) {
+                return resolved;
             }
         } catch (InvalidPathException e) {
             // not a valid path, so not below any directory
@@ -102,20 +104,20 @@ final class ApplyBackups {
                 "The backup " + Messages.of(path) + " is not inside the directory " + Messages.of(directory) + ".");
     }
 
-    /** Restores a stream whose remains are deleted already. */
+    /** Restores a stream. The caller has already deleted what was left of it. */
     Call.Reply restore(RestoreStream action, Transfer transfer, Cluster.Sending sending) {
-        StoredBackup.Whole found = whole.get(action.stream());
-        if (found == null) {
+        StoredBackup.Whole verifiedBackup = verified.get(action.stream());
+        if (verifiedBackup == null) {
             return Call.Reply.fatal("its backup has not been read, "
                     + DirectoryName.of(action.stream().name()));
         }
         try {
-            found.restore(transfer, action.tags(), action.replicas(), once(sending));
+            verifiedBackup.restore(transfer, action.tags(), action.replicas(), notifyOnce(sending));
             return Call.Reply.good(
                     "restored from " + Messages.of(action.backup().path()));
         } catch (TransferException e) {
             String text = String.valueOf(e.getMessage());
-            return new Call.Reply(false, e.passing() || (" " + text).matches("(?s)" + PASSING), text);
+            return isRetryable(e) ? Call.Reply.passing(text) : Call.Reply.fatal(text);
         } catch (UncheckedIOException e) {
             return Call.Reply.fatal(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -123,13 +125,15 @@ final class ApplyBackups {
         }
     }
 
-    /** The call that creates the consumers which the archive of a restored stream lacks; empty if there is nothing to do. */
+    /**
+     * Returns the call that creates the consumers missing from a restored stream's archive; empty if none is missing.
+     */
     Optional<Call> restoreConsumers(StreamId stream, Cluster cluster) {
-        StoredBackup.Whole found = whole.get(stream);
-        if (found == null) {
+        StoredBackup.Whole verifiedBackup = verified.get(stream);
+        if (verifiedBackup == null) {
             return Optional.empty();
         }
-        var missing = new ConsumerRestore(found);
+        var missing = new ConsumerRestore(verifiedBackup);
         if (missing.remarks().isEmpty()) {
             return Optional.empty();
         }
@@ -145,11 +149,17 @@ final class ApplyBackups {
         }));
     }
 
-    /** Reads a piece when the server asks for it: the journal records the restore before the first piece is sent. */
-    private static LongConsumer once(Cluster.Sending sending) {
-        var said = new AtomicBoolean();
+    /** The name can still be in use because the deletion before the restore has not reached every server. */
+    private static boolean isRetryable(TransferException failure) {
+        return failure.passing()
+                || failure.hasError(ErrorCode.RESTORE_NAME_IN_USE)
+                || failure.error().filter(JetStreamApiError::isRetryable).isPresent();
+    }
+    /** Returns a progress callback that notifies {@code sending} once, before the first chunk is sent. */
+    private static LongConsumer notifyOnce(Cluster.Sending sending) {
+        var notified = new AtomicBoolean();
         return bytes -> {
-            if (said.compareAndSet(false, true)) {
+            if (notified.compareAndSet(false, true)) {
                 try {
                     sending.begins();
                 } catch (RecorderFault e) {

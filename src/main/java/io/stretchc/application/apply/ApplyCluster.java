@@ -37,20 +37,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster that a plan is applied to: one connection to the system account and one to each account in which steps act, opened when first needed. After a fault, the next use connects again with logins that are read again: servers may be gone, and credentials may have been renewed.
+ * The live cluster as {@code apply} reaches it: one connection to the system account, and one to each account in which
+ * steps act, each opened on first use. After a failed observation it reconnects and reads the credentials again, since
+ * servers may be gone and credentials may have been renewed.
  */
 final class ApplyCluster implements Cluster, AutoCloseable {
-    private static final Timeouts FAST = new Timeouts(
+    private static final Timeouts POLLING_TIMEOUTS = new Timeouts(
             Duration.ofMillis(250), Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(20), 16);
 
     private final Connection connection;
     private final Console console;
     private final ResolvedTopology topology;
     private final ApplyBackups backups;
-    private final boolean configurations;
+    /** Whether snapshots need the servers' configurations, which take one more request to each server. */
+    private final boolean needsConfigurations;
+
     private final ApplyLock lock;
     private @Nullable LiveAccounts accounts;
-    private @Nullable Logins logins;
+    private @Nullable Logins credentials;
     private @Nullable ServerPingMonitor system;
     private volatile List<ServerState> lastMembers = List.of();
 
@@ -60,19 +64,19 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             ResolvedTopology topology,
             Plan plan,
             ApplyBackups backups,
-            ClusterLock.Holder run) {
-        configurations = plan.steps().stream()
+            ClusterLock.Holder lockHolder) {
+        needsConfigurations = plan.steps().stream()
                 .anyMatch(
                         s -> s.action().is(CONFIGURES) || s.after().stream().anyMatch(Condition::needsConfigurations));
         this.backups = backups;
         this.connection = connection;
         this.console = console;
         this.topology = topology;
-        lock = new ApplyLock(() ->
-                ClusterLock.connect(logins().system(), accounts().greetings(logins().system()), plan.cluster(), run));
+        lock = new ApplyLock(() -> ClusterLock.connect(
+                credentials().system(), accounts().greetings(credentials().system()), plan.cluster(), lockHolder));
     }
 
-    /** Looks once more over another server when the connected one stalls: a look changes nothing. */
+    /** Retries once through another server if the connected one stalls; observing changes nothing. */
     @Override
     public ClusterSnapshot look() throws QueryFault {
         try {
@@ -86,13 +90,13 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     private ClusterSnapshot observe() throws QueryFault {
-        ServerPingMonitor at = watch();
+        ServerPingMonitor monitor = systemConnection();
         try {
-            var observer = new Observer(at, new TreeMap<>(), FAST, console.clock()::now);
-            ClusterSnapshot seen = (configurations ? observer : observer.withoutConfigurations())
+            var observer = new Observer(monitor, new TreeMap<>(), POLLING_TIMEOUTS, console.clock()::now);
+            ClusterSnapshot snapshot = (needsConfigurations ? observer : observer.withoutConfigurations())
                     .observe(LiveCluster.expected(topology));
-            lastMembers = seen.members();
-            return seen;
+            lastMembers = snapshot.members();
+            return snapshot;
         } catch (QueryFault e) {
             disconnect();
             throw e;
@@ -101,74 +105,78 @@ final class ApplyCluster implements Cluster, AutoCloseable {
 
     @Override
     public Unheld unheld() throws QueryFault {
-        var open = new TreeMap<String, ClusterQuery>();
-        var unseen = new ArrayList<String>();
-        open(logins().accounts().keySet());
-        for (String name : logins().accounts().keySet()) {
+        var connections = new TreeMap<String, ClusterQuery>();
+        var unlisted = new ArrayList<String>();
+        connectAccounts(credentials().accounts().keySet());
+        for (String name : credentials().accounts().keySet()) {
             try {
-                account(name).ifPresent(q -> open.put(name, q));
+                account(name).ifPresent(q -> connections.put(name, q));
             } catch (QueryFault e) {
-                unseen.add("account " + Messages.of(name) + ": " + e.getMessage());
+                unlisted.add("account " + Messages.of(name) + ": " + e.getMessage());
             }
         }
-        ClusterSnapshot seen = new Observer(watch(), open, Timeouts.USUAL, console.clock()::now)
+        ClusterSnapshot snapshot = new Observer(systemConnection(), connections, Timeouts.USUAL, console.clock()::now)
                 .withoutConfigurations()
                 .observe(LiveCluster.expected(topology));
-        seen.gaps().stream()
-                .filter(g -> open.keySet().stream().anyMatch(a -> g.subject().equals("account " + a)))
-                .forEach(g -> unseen.add(Messages.sentence(g.subject() + ": " + g.reason())));
+        snapshot.gaps().stream()
+                .filter(gap -> gap.account().filter(connections::containsKey).isPresent())
+                .forEach(gap -> unlisted.add(Messages.sentence(gap.subject() + ": " + gap.reason())));
         return new Unheld(
-                seen.streams().stream().filter(s -> s.now().copies().isEmpty()).toList(), unseen);
+                snapshot.streams().stream()
+                        .filter(s -> s.now().copies().isEmpty())
+                        .toList(),
+                unlisted);
     }
 
     @Override
     public ClusterQuery system() throws QueryFault {
-        return watch();
+        return systemConnection();
     }
 
-    private synchronized ServerPingMonitor watch() throws QueryFault {
-        ServerPingMonitor at = system;
-        if (at == null) {
-            JnatsQuery connected = JnatsQuery.system(logins(), accounts().greetings(logins().system()));
-            at = new ServerPingMonitor(connected, console.clock()::nanos);
-            system = at;
-            connected.doorkeepers(); // waits for late greetings, while the servers already answer the roll-call
+    private synchronized ServerPingMonitor systemConnection() throws QueryFault {
+        ServerPingMonitor monitor = system;
+        if (monitor == null) {
+            JnatsQuery connected = JnatsQuery.system(
+                    credentials(), accounts().greetings(credentials().system()));
+            monitor = new ServerPingMonitor(connected, console.clock()::nanos);
+            system = monitor;
+            connected.doorkeepers(); // waits for late greetings, while the servers already respond to pings
         }
-        return at;
+        return monitor;
     }
 
-    private synchronized Logins logins() throws QueryFault {
+    private synchronized Logins credentials() throws QueryFault {
         try {
-            Logins known = logins;
-            if (known == null) {
-                known = connection.logins(console, topology);
-                logins = known;
+            Logins cached = credentials;
+            if (cached == null) {
+                cached = connection.logins(console, topology);
+                credentials = cached;
             }
-            return known;
+            return cached;
         } catch (CredentialsException e) {
             throw QueryFault.login(e.getMessage());
         }
     }
 
-    /** Begins to connect to these accounts, as far as there are logins to them. */
-    void open(Collection<String> names) throws QueryFault {
+    /** Starts connecting to those of the accounts for which there are credentials. */
+    void connectAccounts(Collection<String> names) throws QueryFault {
         accounts().open(names);
     }
 
     synchronized LiveAccounts accounts() throws QueryFault {
-        LiveAccounts known = accounts;
-        if (known == null) {
-            known = new LiveAccounts(logins());
-            accounts = known;
+        LiveAccounts cached = accounts;
+        if (cached == null) {
+            cached = new LiveAccounts(credentials());
+            accounts = cached;
         }
-        return known;
+        return cached;
     }
 
     @Override
     public Optional<ClusterQuery> account(String name) throws QueryFault {
-        LiveAccounts known = accounts();
+        LiveAccounts cached = accounts();
         try {
-            return known.reaches(name) ? Optional.of(known.query(name)) : Optional.empty();
+            return cached.reaches(name) ? Optional.of(cached.query(name)) : Optional.empty();
         } catch (QueryFault e) {
             if (e.reason() != QueryFault.Reason.LOGIN) {
                 throw e;
@@ -183,7 +191,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
 
     @Override
     public Call.Reply restore(RestoreStream action, Sending sending) throws QueryFault {
-        Login login = logins().accounts().get(action.stream().account());
+        Login login = credentials().accounts().get(action.stream().account());
         if (login == null) {
             return Call.Reply.fatal("there is no login to its account");
         }
@@ -214,20 +222,20 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     private void disconnect() {
-        ServerPingMonitor at;
-        LiveAccounts others;
+        ServerPingMonitor monitor;
+        LiveAccounts accountConnections;
         synchronized (this) {
-            at = system;
+            monitor = system;
             system = null;
-            others = accounts;
+            accountConnections = accounts;
             accounts = null;
-            logins = null;
+            credentials = null;
         }
-        if (at != null) {
-            at.close();
+        if (monitor != null) {
+            monitor.close();
         }
-        if (others != null) {
-            others.close();
+        if (accountConnections != null) {
+            accountConnections.close();
         }
     }
 }

@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
  * The options of a run of {@code apply}.
  *
  * @param file the plan file as the user named it; {@code -} for standard input
- * @param topology the topology file; by default looked for beside the plan and in the usual places
+ * @param topology the topology file; by default it is searched for beside the plan and in the usual places
  * @param approve the id of the plan that is approved, or the first digits of it
  * @param yes whether a plan without irreversible steps is approved
- * @param attested the sites that a person calls gone for good
- * @param reason how that person knows it
+ * @param attested the sites that the operator declares permanently lost
+ * @param reason how the operator knows that they are lost
  * @param copiesMade whether the stores of the survivors are copied already
- * @param noCopies whether to go on without copies
+ * @param noCopies whether to continue without copies of the stores
  * @param storesEmpty whether the operator has checked that the stores are empty that the plan needs empty
  * @param copies the directory for copies of stores
  * @param backups the directory of the backups that the plan restores from
  * @param backupTo the directory into which every stream is backed up first
- * @param dryRun whether to look only, and change nothing
+ * @param dryRun whether to only report what each step would do
  * @param noLock whether to apply without the cluster lock
  * @param pauseAfter the step after which to pause
  * @param journal the journal file; by default beside the plan

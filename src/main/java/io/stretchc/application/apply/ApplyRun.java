@@ -1,12 +1,10 @@
 package io.stretchc.application.apply;
 
-import static io.stretchc.recovery.steps.Trait.WAITS;
-
-import io.stretchc.application.lab.LabChange;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.LostServers;
 import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.application.session.SplitBrainPreflight;
@@ -14,7 +12,6 @@ import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.ClusterLock;
@@ -24,7 +21,6 @@ import io.stretchc.platform.system.OnExit;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -35,64 +31,73 @@ import io.stretchc.recovery.run.ObservedProgress;
 import io.stretchc.recovery.run.PlannedEnd;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.StreamSettingConflicts;
-import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** One run of {@code apply}, from its options to its exit code. */
+/**
+ * One run of {@code apply}, from its options to its exit code.
+ *
+ * <ol> <li>Open the journal, find the topology of the plan and choose the driver. <li>Check what needs no cluster: the
+ * approval options and the backups. <li>Take the cluster lock, and refuse if the cluster is split or the plan is stale.
+ * <li>Obtain the operator's consent, and take a backup if one was requested. <li>Run the {@link Engine}, and report the
+ * result. </ol>
+ */
 public final class ApplyRun {
-    private static final int THREADS = 32;
-    /** After a longer wait for a person, servers may have come back. */
-    private static final Duration LATELY = Duration.ofSeconds(1);
+    private static final Logger LOG = LoggerFactory.getLogger(ApplyRun.class);
+    private static final int CALL_THREADS = 32;
+    private static final long BYTES_PER_MEGABYTE = 1_000_000;
+    /** If the approval took longer, lost servers may have come back meanwhile, and are probed again. */
+    private static final Duration MAX_PROBE_AGE = Duration.ofSeconds(1);
 
     private final Console console;
     private final ApplyOptions options;
     private final Plan plan;
-    private final String id;
+    private final String planId;
     private final ApplyBackups backups;
     private final TopologyComparison comparison;
     private final String run = UUID.randomUUID().toString().substring(0, 8);
-    private final String by;
-    private long answering;
+    private final String user;
+    private final ApplyReport report;
+    private Duration approvalTime = Duration.ZERO;
     /** The entries of an earlier run whose journal is missing; they go into the new journal. */
     private List<Entry> reconstructed = List.of();
 
-    public ApplyRun(Console console, ApplyOptions options, Plan plan, String id, TopologyComparison comparison) {
+    public ApplyRun(Console console, ApplyOptions options, Plan plan, String planId, TopologyComparison comparison) {
         this.comparison = comparison;
         this.console = console;
         this.options = options;
         this.plan = plan;
-        this.id = id;
+        this.planId = planId;
         this.backups = new ApplyBackups(plan, options.backups());
+        this.report = new ApplyReport(console, options, plan);
         String user = console.environment().getOrDefault("USER", "");
-        this.by = user.isEmpty() ? System.getProperty("user.name", "?") : user;
+        this.user = user.isEmpty() ? System.getProperty("user.name", "?") : user;
     }
 
     public ExitCode run() throws QueryFault, CredentialsException, RecorderFault {
         try {
             if (plan.isEmpty()) {
-                new Approval(console, options, plan, id, new Progress(), by).checkId();
+                new Approval(console, options, plan, planId, new Progress(), user).checkId();
                 console.say("Nothing to do: this plan has no steps, so the cluster was not contacted.");
                 return ExitCode.OK;
             }
-            try (var journal = JournalFile.open(options, id, console.err())) {
-                boolean begun = journal.progress.anyCalled();
-                var source = new PlanTopology(console, options, plan, begun);
+            try (var journal = JournalFile.open(options, planId, console.err())) {
+                boolean isResumed = journal.progress.anyCalled();
+                var source = new PlanTopology(console, options, plan, isResumed);
                 LiveTopology topology = source.find();
-                try (var cluster =
-                        new ApplyCluster(options.connection(), console, topology.topology(), plan, backups, holder())) {
-                    return run(source, topology, journal, cluster);
+                try (var cluster = new ApplyCluster(
+                        options.connection(), console, topology.topology(), plan, backups, lockHolder())) {
+                    return checkAndApply(source, topology, journal, cluster);
                 }
             }
         } catch (ApplyFailure e) {
@@ -101,107 +106,156 @@ public final class ApplyRun {
         }
     }
 
-    private ExitCode run(PlanTopology source, LiveTopology topology, JournalFile journal, ApplyCluster cluster)
+    private ExitCode checkAndApply(
+            PlanTopology source, LiveTopology topology, JournalFile journal, ApplyCluster cluster)
             throws ApplyFailure, RecorderFault, QueryFault, CredentialsException {
         Progress progress = journal.progress;
-        Optional<Entry.Finished> finished = progress.finished();
-        if (finished.isPresent()) {
-            Instant end = finished.get().at().truncatedTo(ChronoUnit.SECONDS);
-            if (finished.get().broken().isEmpty()) {
-                console.say("Nothing to do: this plan was applied to its end at " + end
-                        + ". `stretchc verify` shows the state of the cluster now. If the same has happened again,"
-                        + " make the plan again with `-o`.");
-                return ExitCode.OK;
-            }
-            console.say("All steps of this plan were done at " + end
-                    + ", but not everything held that must hold at the end. It is checked again:");
-            finished.get().broken().forEach(b -> console.say("  " + b));
+        if (reportEarlierCompletion(progress)) {
+            return ExitCode.OK;
         }
-        var approval = new Approval(console, options, plan, id, progress, by);
-        var drivers = new Drivers(console, options, plan, id, topology, progress);
+        var approval = new Approval(console, options, plan, planId, progress, user);
+        var drivers = new Drivers(console, options, plan, planId, topology, progress);
         Driver driver = drivers.driver();
         drivers.current(source.place().toString());
         if (!options.dryRun()) {
-            approval.early(driver);
+            approval.checkOptions(driver);
         }
-        backups.check(progress);
-        SortedSet<String> accounts = accounts(progress);
-        cluster.open(accounts);
-        LostServers lost = lost(topology);
-        var splitBrain = new SplitBrainPreflight(
-                topology, options.connection().logins(console, topology.topology()), console.clock());
-        ClusterSnapshot seen = cluster.look();
-        if (!options.dryRun() && !options.noLock()) {
-            cluster.lock();
-            seen = cluster.look(); // the previous holder may have changed the cluster until now
+        backups.verifyPending(progress);
+
+        SortedSet<String> accounts = requiredAccounts(progress);
+        cluster.connectAccounts(accounts);
+        LostServers lostServers = probeLostServers(topology);
+        ClusterSnapshot snapshot = lockAndObserve(topology, cluster);
+        boolean resumesFromJournal = mayHaveChangedCluster(progress);
+        Optional<String> nothingToDo = checkPlanFitsCluster(source, topology, progress, snapshot);
+        if (nothingToDo.isPresent()) {
+            console.say("Nothing to do: " + nothingToDo.get());
+            return ExitCode.OK;
         }
-        Optional<String> split = splitBrain.refusal(seen);
-        if (split.isPresent()) {
-            throw ApplyFailure.refused("%s", split.get());
-        }
-        boolean resumesFromJournal = touched(progress);
-        var staleness = new StalePlanCheck(comparison, plan, source, topology, backups, seen);
-        StreamSettingConflicts.check(plan, progress, seen);
-        if (!resumesFromJournal) {
-            reconstructed = reconstructProgress(topology, seen);
-        }
-        staleness.checkConfigurations(progress, Progress.of(reconstructed));
-        if (!reconstructed.isEmpty()) {
-            staleness.checkResumedRun();
-            reconstructed.forEach(progress::add);
-            console.say("The cluster shows that this plan was begun, and there is no journal of that run. Resuming"
-                    + " from the observed state.");
-        } else if (!resumesFromJournal) {
-            Optional<String> nothingLeft = staleness.checkNewRun();
-            if (nothingLeft.isPresent()) {
-                console.say("Nothing to do: " + nothingLeft.get());
-                return ExitCode.OK;
-            }
-        }
-        reach(cluster, accounts, seen);
+        checkCredentials(cluster, accounts, snapshot);
         if (options.dryRun()) {
-            return dryRun(seen, progress);
+            report.printDryRun(snapshot, progress);
+            return ExitCode.OK;
         }
-        long asked = console.clock().nanos();
-        Consent consent = approval.consent(driver);
-        answering = console.clock().nanos() - asked;
-        if (answering > LATELY.toNanos()) {
-            lost = lost(topology);
+
+        long askedNanos = console.clock().nanos();
+        Consent consent = approval.obtainConsent(driver);
+        approvalTime = Duration.ofNanos(console.clock().nanos() - askedNanos);
+        if (approvalTime.compareTo(MAX_PROBE_AGE) > 0) {
+            lostServers = probeLostServers(topology);
         }
-        stillLost(lost, seen);
+        refuseIfLostServerResponds(lostServers, snapshot);
         source.keep();
-        if (options.backupTo() != null && !resumesFromJournal) {
-            var backup = new BackupBeforeApply(console, options.connection(), topology.topology());
-            if (touched(progress)) {
-                backup.takeUnlessPresent(options.backupTo(), seen);
-            } else {
-                backup.take(options.backupTo(), seen);
-            }
+        if (!resumesFromJournal) {
+            takeRequestedBackup(topology, progress, snapshot);
         }
-        if (topology.lab().isEmpty() || (!plan.scenario().changesTopology() && knows(topology))) {
-            return next(source, carryOut(topology, journal, cluster, driver, consent));
-        }
+
         try {
-            var change = new LabChange(console, topology.lab().get());
-            change.begin(topology, source.place());
-            ExitCode code = carryOut(topology, journal, cluster, driver, consent);
-            boolean everyStep = code == ExitCode.OK || code == ExitCode.DIFFERENT;
-            if (everyStep
-                    && plan.scenario().changesTopology()
-                    && !plan.scenario().partial()) {
-                change.end(topology, source.place());
+            Optional<LocalCluster> changedLab = topology.localCluster()
+                    .filter(lab -> plan.scenario().changesTopology() || !hasAllServers(lab, topology));
+            if (changedLab.isPresent()) {
+                changedLab.get().beginChange(console, topology, source.place());
             }
-            return next(source, code);
+            ExitCode code = runEngine(topology, journal, cluster, driver, consent);
+            if (code == ExitCode.OK || code == ExitCode.DIFFERENT) {
+                if (changedLab.isPresent()
+                        && plan.scenario().changesTopology()
+                        && !plan.scenario().partial()) {
+                    changedLab.get().completeChange(console, topology, source.place());
+                }
+                report.printNextCommand(source.place());
+            }
+            return code;
         } catch (LocalServerException e) {
             throw ApplyFailure.stopped("%s", e.getMessage());
         }
     }
 
-    private List<Entry> reconstructProgress(LiveTopology topology, ClusterSnapshot seen) {
+    /** Reports an earlier run that finished the plan. Returns whether it left nothing to verify again. */
+    private boolean reportEarlierCompletion(Progress progress) {
+        Entry.Finished finished = progress.finished().orElse(null);
+        if (finished == null) {
+            return false;
+        }
+        Instant end = finished.at().truncatedTo(ChronoUnit.SECONDS);
+        if (finished.broken().isEmpty()) {
+            console.say("Nothing to do: this plan was applied to its end at " + end
+                    + ". `stretchc verify` shows the state of the cluster now. If the same has happened again,"
+                    + " make the plan again with `-o`.");
+            return true;
+        }
+        console.say("All steps of this plan were done at " + end
+                + ", but not everything held that must hold at the end. It is checked again:");
+        finished.broken().forEach(violation -> console.say("  " + violation));
+        return false;
+    }
+
+    /** Takes the cluster lock unless the options say otherwise, refuses a split cluster, and returns a snapshot. */
+    private ClusterSnapshot lockAndObserve(LiveTopology topology, ApplyCluster cluster)
+            throws ApplyFailure, QueryFault, CredentialsException {
+        var splitBrain = new SplitBrainPreflight(
+                topology, options.connection().logins(console, topology.topology()), console.clock());
+        ClusterSnapshot snapshot = cluster.look();
+        if (!options.dryRun() && !options.noLock()) {
+            cluster.lock();
+            LOG.debug("Acquired the cluster lock");
+            snapshot = cluster.look(); // the previous holder may have changed the cluster until now
+        }
+        Optional<String> refusal = splitBrain.refusal(snapshot);
+        if (refusal.isPresent()) {
+            throw ApplyFailure.refused("%s", refusal.get());
+        }
+        return snapshot;
+    }
+
+    /**
+     * Refuses a stale plan. If the cluster shows an earlier run whose journal is missing, adds that run to the progress.
+     *
+     * @return the reason why nothing is left to do; empty if the plan is to be applied
+     */
+    private Optional<String> checkPlanFitsCluster(
+            PlanTopology source, LiveTopology topology, Progress progress, ClusterSnapshot snapshot)
+            throws ApplyFailure {
+        boolean resumesFromJournal = mayHaveChangedCluster(progress);
+        var staleness = new StalePlanCheck(comparison, plan, source, topology, backups, snapshot);
+        StreamSettingConflicts.check(plan, progress, snapshot);
+        if (!resumesFromJournal) {
+            reconstructed = reconstructProgress(topology, snapshot);
+        }
+        LOG.debug("Resumes from the journal: {}; reconstructed entries: {}", resumesFromJournal, reconstructed.size());
+        staleness.checkConfigurations(progress, Progress.of(reconstructed));
+        if (resumesFromJournal) {
+            return Optional.empty();
+        }
+        if (reconstructed.isEmpty()) {
+            return staleness.checkNewRun();
+        }
+        staleness.checkResumedRun();
+        reconstructed.forEach(progress::add);
+        console.say("The cluster shows that this plan was begun, and there is no journal of that run. Resuming"
+                + " from the observed state.");
+        return Optional.empty();
+    }
+
+    private void takeRequestedBackup(LiveTopology topology, Progress progress, ClusterSnapshot snapshot)
+            throws ApplyFailure, QueryFault {
+        String directory = options.backupTo();
+        if (directory == null) {
+            return;
+        }
+        var backup = new BackupBeforeApply(console, options.connection(), topology.topology());
+        if (mayHaveChangedCluster(progress)) {
+            backup.takeUnlessPresent(directory, snapshot);
+        } else {
+            backup.take(directory, snapshot);
+        }
+    }
+
+    private List<Entry> reconstructProgress(LiveTopology topology, ClusterSnapshot snapshot) {
         return ObservedProgress.reconstruct(
                 plan,
                 topology.topology().backbone(),
-                seen,
+                snapshot,
                 endCheck(topology),
                 console.clock().now());
     }
@@ -210,46 +264,46 @@ public final class ApplyRun {
         return new PlannedEnd(topology.topology(), plan, new CompiledComparison(topology, console));
     }
 
-    /** Returns whether the lab has every server of the topology; it lacks some after a new generation was declared. */
-    private static boolean knows(LiveTopology topology) {
-        return topology.lab().stream()
-                .allMatch(lab -> topology.topology()
-                        .backbone()
-                        .all()
-                        .allMatch(m -> lab.servers().stream()
-                                .anyMatch(s -> s.name().equals(m.name()) && s.role() == m.role())));
+    /** A lab lacks servers of the topology after a new generation of them was declared. */
+    private static boolean hasAllServers(LocalCluster lab, LiveTopology topology) {
+        return topology.topology()
+                .backbone()
+                .all()
+                .allMatch(declared -> lab.servers().stream()
+                        .anyMatch(server -> server.name().equals(declared.name()) && server.role() == declared.role()));
     }
 
-    private LostServers lost(LiveTopology topology) throws CredentialsException {
+    private LostServers probeLostServers(LiveTopology topology) throws CredentialsException {
         return new LostServers(topology, options.connection().logins(console, topology.topology()));
     }
 
-    /** Refuses while a server that the plan treats as lost answers at its own address, whatever addresses the login has. */
-    private void stillLost(LostServers lost, ClusterSnapshot seen) throws ApplyFailure {
-        Optional<String> alive = lost.refusal(plan, seen);
+    /** Refuses while a server that the plan treats as lost responds at its own address, whichever URL was given. */
+    private void refuseIfLostServerResponds(LostServers lostServers, ClusterSnapshot snapshot) throws ApplyFailure {
+        Optional<String> alive = lostServers.refusal(plan, snapshot);
         if (alive.isPresent()) {
             throw ApplyFailure.refused("%s", alive.get());
         }
     }
 
-    /** Returns whether the steps done so far may have changed the cluster; copying stores changes nothing. */
-    private boolean touched(Progress progress) {
+    /** Returns whether an earlier run may have changed the cluster. Copying stores changes nothing. */
+    private boolean mayHaveChangedCluster(Progress progress) {
         return progress.hasAnyRepair()
                 || plan.steps().stream().anyMatch(s -> s.action().copies().isEmpty() && progress.called(s.id()));
     }
 
-    private ExitCode carryOut(
+    private ExitCode runEngine(
             LiveTopology topology, JournalFile journal, ApplyCluster cluster, Driver driver, Consent consent)
             throws ApplyFailure, RecorderFault {
         Progress progress = journal.progress;
-        boolean resumed = progress.runs() > 0;
-        opened(journal, consent);
-        long done = plan.steps().stream().filter(s -> progress.done(s.id())).count();
-        console.say((resumed ? "continuing " : "applying ") + Plan.shortId(id) + ": "
-                + (plan.steps().size() - done) + " of " + plan.steps().size() + " steps to do; journal: "
+        boolean isResumed = progress.runs() > 0;
+        journalRunStart(journal, consent);
+        long doneSteps =
+                plan.steps().stream().filter(s -> progress.done(s.id())).count();
+        console.say((isResumed ? "continuing " : "applying ") + Plan.shortId(planId) + ": "
+                + (plan.steps().size() - doneSteps) + " of " + plan.steps().size() + " steps to do; journal: "
                 + journal.name);
-        ExecutorService threads = Threads.pool("apply", THREADS);
-        var onExit = new OnExit(() -> interrupted(journal), ExitCode.STOPPED.number());
+        ExecutorService threads = Threads.pool("apply", CALL_THREADS);
+        var onExit = new OnExit(() -> handleInterrupt(journal), ExitCode.STOPPED.number());
         try {
             var setup = new Engine.Setup(
                     plan,
@@ -262,11 +316,13 @@ public final class ApplyRun {
                     endCheck(topology),
                     consent,
                     options.moves(),
-                    options.moveMegabytes() * 1_000_000);
-            String pause = options.pauseAfter();
-            return ended(new Engine(setup, progress, threads).run(pause == null ? null : new StepId(pause)), journal);
+                    options.moveMegabytes() * BYTES_PER_MEGABYTE);
+            String pauseAfter = options.pauseAfter();
+            return reportEnd(
+                    new Engine(setup, progress, threads).run(pauseAfter == null ? null : new StepId(pauseAfter)),
+                    journal);
         } catch (ApplyFailure e) {
-            journal.close(new Entry.Stopped(
+            journal.closeWith(new Entry.Stopped(
                     console.clock().now(), null, e.getMessage(), ExitCode.of(e).number()));
             throw e;
         } catch (RecorderFault e) {
@@ -279,31 +335,32 @@ public final class ApplyRun {
         }
     }
 
-    /** Writes the beginning of the run into the journal. When this fails, nothing was done yet. */
-    private void opened(JournalFile journal, Consent consent) throws ApplyFailure, RecorderFault {
+    /** Writes the entries that begin a run. If this fails, the run has not changed anything yet. */
+    private void journalRunStart(JournalFile journal, Consent consent) throws ApplyFailure, RecorderFault {
         Progress progress = journal.progress;
-        boolean resumed = progress.runs() > 0;
+        boolean isResumed = progress.runs() > 0;
         Instant now = console.clock().now();
-        Scenario what = plan.scenario();
+        Scenario scenario = plan.scenario();
         int steps = plan.steps().size();
         try {
             if (progress.opened().isEmpty()) {
-                journal.write(new Entry.Opened(now, id, plan.cluster(), what.word(), what.subject(), steps));
+                journal.write(
+                        new Entry.Opened(now, planId, plan.cluster(), scenario.word(), scenario.subject(), steps));
             }
-            journal.write(new Entry.Run(now, run, by));
+            journal.write(new Entry.Run(now, run, user));
             if (progress.approved().isEmpty()) {
-                journal.write(new Entry.Approved(now, consent.how(), by));
+                journal.write(new Entry.Approved(now, consent.how(), user));
             }
             for (var attested : consent.attested().entrySet()) {
                 if (progress.attested(attested.getKey()).isEmpty()) {
-                    journal.write(new Entry.Attested(now, attested.getKey(), attested.getValue(), by));
+                    journal.write(new Entry.Attested(now, attested.getKey(), attested.getValue(), user));
                 }
             }
             for (Entry entry : reconstructed) {
                 journal.write(entry);
             }
         } catch (RecorderFault e) {
-            if (resumed) {
+            if (isResumed) {
                 throw ApplyFailure.stopped("""
                         %s Nothing more was done. Free some space, then run apply again: it continues where it
                         stopped.""", e.getMessage());
@@ -312,93 +369,50 @@ public final class ApplyRun {
         }
     }
 
-    /** Handles Ctrl-C: no further step is begun, and the exit code says so. */
-    private void interrupted(JournalFile journal) {
-        journal.close(new Entry.Stopped(console.clock().now(), null, "interrupted", ExitCode.STOPPED.number()));
+    /** Handles Ctrl-C: closing the journal keeps any further call from being made. */
+    private void handleInterrupt(JournalFile journal) {
+        journal.closeWith(new Entry.Stopped(console.clock().now(), null, "interrupted", ExitCode.STOPPED.number()));
         console.say("interrupted; run apply again to continue.");
         console.err().flush();
     }
 
-    private ExitCode ended(Engine.End end, JournalFile journal) throws RecorderFault {
+    private ExitCode reportEnd(Engine.End end, JournalFile journal) throws RecorderFault {
         if (end instanceof Engine.End.Paused paused) {
             journal.write(new Entry.Stopped(
                     console.clock().now(), paused.after(), "paused, as requested", ExitCode.STOPPED.number()));
             console.say("paused after " + Messages.of(paused.after()) + "; run apply again to continue.");
             return ExitCode.STOPPED;
         }
-        List<String> broken = ((Engine.End.Finished) end).broken();
-        Collection<StepId> skipped = journal.progress.skipped();
-        String steps = skipped.isEmpty()
-                ? "all " + plan.steps().size() + " steps"
-                : Messages.text(
-                        "%s of %s steps, with %s skipped",
-                        plan.steps().size() - skipped.size(), plan.steps().size(), skipped);
-        console.say("done: " + steps
-                + (broken.isEmpty()
-                        ? ", and the cluster is as this plan leaves it."
-                        : ". These conditions should hold at the end, but do not:"));
-        broken.forEach(b -> console.say("  " + b));
-        took(journal.progress);
-        return broken.isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
+        List<String> violations = ((Engine.End.Finished) end).broken();
+        report.printFinished(journal.progress, violations);
+        report.printDuration(journal.progress, approvalTime);
+        return violations.isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
-    /** Names the command that follows a plan that was carried out. */
-    private ExitCode next(PlanTopology source, ExitCode code) {
-        if (code == ExitCode.OK || code == ExitCode.DIFFERENT) {
-            String about = ShownWord.of(source.place().toString())
-                    + options.connection().typed();
-            console.say("Next: stretchc "
-                    + (plan.scenario().relieved().isEmpty()
-                            ? "status"
-                            : "ok-to-stop "
-                                    + plan.scenario().relieved().stream()
-                                            .map(s -> ShownWord.of(s.text()))
-                                            .collect(Collectors.joining(" ")))
-                    + " " + about);
-        }
-        return code;
-    }
-
-    /** Reports how long the run took since the program began, without the time in which a person approved it. */
-    private void took(Progress progress) {
-        double all = (console.clock().nanos() - console.clock().begun() - answering) / 1e9;
-        progress.finished().ifPresent(f -> {
-            double before = Math.max(0, all - f.millis() / 1e3);
-            console.say(String.format(
-                    Locale.ROOT,
-                    "%s took %.1f s. stretchc itself used %.1f s of that: %.1f s to look at the cluster and to"
-                            + " check the plan, and %.1f s during the steps; the rest was waiting for the"
-                            + " cluster.",
-                    progress.runs() > 1 ? "This run" : "All of this",
-                    all,
-                    before + f.addedMillis() / 1e3,
-                    before,
-                    f.addedMillis() / 1e3));
-        });
-    }
-
-    /** This run as another one names it when it cannot get the lock. */
-    private ClusterLock.Holder holder() {
+    /** Describes this run for another one that cannot get the lock. */
+    private ClusterLock.Holder lockHolder() {
         Instant now = console.clock().now();
         String description = Messages.text(
                 "run %s of %s on %s, process %s, plan %s, started at %s",
                 run,
-                by,
+                user,
                 LocalHost.name(console.environment()),
                 String.valueOf(ProcessHandle.current().pid()),
-                Plan.shortId(id),
+                Plan.shortId(planId),
                 now.truncatedTo(ChronoUnit.SECONDS));
         return new ClusterLock.Holder(description, now);
     }
 
-    /** The accounts in which the steps that are left work. */
-    private SortedSet<String> accounts(Progress progress) {
+    /** Returns the accounts in which the remaining steps act. */
+    private SortedSet<String> requiredAccounts(Progress progress) {
         return RequiredCredentials.accounts(
                 plan.steps().stream().filter(step -> !progress.done(step.id())).toList());
     }
 
-    /** Tries the logins. One that is refused may be to an account that the plan has yet to bring to a server. */
-    private static void reach(ApplyCluster cluster, SortedSet<String> accounts, ClusterSnapshot seen)
+    /**
+     * Connects to each account. A rejection is tolerated if some server lacks the account: the plan may be adding it.
+     */
+    private static void checkCredentials(ApplyCluster cluster, SortedSet<String> accounts, ClusterSnapshot snapshot)
             throws ApplyFailure, QueryFault {
         LiveAccounts live = cluster.accounts();
         List<String> missing = accounts.stream()
@@ -414,35 +428,10 @@ public final class ApplyRun {
             try {
                 cluster.account(account);
             } catch (QueryFault e) {
-                if (seen.members().stream().noneMatch(s -> Observer.lacks(s, account))) {
+                if (snapshot.members().stream().noneMatch(s -> Observer.lacks(s, account))) {
                     throw e;
                 }
             }
         }
-    }
-
-    private ExitCode dryRun(ClusterSnapshot seen, Progress progress) {
-        int n = 0;
-        for (Step step : plan.steps()) {
-            n++;
-            Optional<Condition> unmet =
-                    step.before().stream().filter(c -> !c.holds(seen)).findFirst();
-            boolean awaits = !step.after().isEmpty();
-            String state = "can be done now";
-            if (progress.state(step.id()) == StepState.SKIPPED) {
-                state = "skipped by an earlier run";
-            } else if (progress.done(step.id())) {
-                state = "done by an earlier run";
-            } else if (awaits && step.after().stream().allMatch(c -> c.holds(seen))) {
-                state = "already holds";
-            } else if (unmet.isPresent()) {
-                state = "waits for: " + unmet.get().sentence();
-            } else if (awaits && step.action().is(WAITS)) {
-                state = "waits for: " + step.after().get(0).sentence();
-            }
-            console.println("[" + n + "/" + plan.steps().size() + "] " + step.id() + ": " + state);
-        }
-        console.say("This was a dry run: nothing was changed and nothing was written.");
-        return ExitCode.OK;
     }
 }

@@ -15,22 +15,27 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Records who agreed to what. An approval names a plan id, so that nobody approves one plan and has another one carried out. Consent given to an earlier run is in the journal of the same plan, and still counts.
+ * Obtains the operator's consent to a plan. An approval names a plan id, so that nobody approves one plan and applies
+ * another. Consent given to an earlier run is in the plan's journal, and still counts.
  */
-record Approval(Console console, ApplyOptions options, Plan plan, String id, Progress progress, String by) {
-    private static final int SHORTEST_ID = 12;
+record Approval(Console console, ApplyOptions options, Plan plan, String planId, Progress progress, String user) {
+    private static final int MIN_ID_DIGITS = 12;
+    private static final int MAX_LISTED_STEPS = 20;
+    private static final String APPROVED_BY_ID = "id";
+    private static final String APPROVED_BY_YES = "yes";
+    private static final String APPROVED_AT_TERMINAL = "terminal";
 
     /** Refuses an approval that names another plan. */
     void checkId() throws ApplyFailure {
-        if (options.approve() != null && !matches(options.approve())) {
+        if (options.approve() != null && !matchesPlanId(options.approve())) {
             throw ApplyFailure.refused("""
                     The approval names the id `%s`, but the id of this plan is %s. Read the plan with `stretchc show`,
-                    then approve its id with at least its first %s digits.""", options.approve(), id, SHORTEST_ID);
+                    then approve its id with at least its first %s digits.""", options.approve(), planId, MIN_ID_DIGITS);
         }
     }
 
-    /** Returns what is wrong with the options, before anything is sent to the cluster. */
-    void early(Driver driver) throws ApplyFailure {
+    /** Refuses wrong options, and missing ones that nobody can be asked for, before the cluster is contacted. */
+    void checkOptions(Driver driver) throws ApplyFailure {
         checkId();
         for (SiteName site : options.attested()) {
             if (!plan.attested().isEmpty() && !plan.attested().contains(site)) {
@@ -39,17 +44,16 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
                         %s.""", site, plan.attested());
             }
         }
-        if (!asks()) {
-            consent(driver);
+        if (!canAsk()) {
+            obtainConsent(driver);
         }
     }
 
-    /** Collects the consent that is needed. What is missing is asked of a person at a terminal, and refused elsewhere. */
-    Consent consent(Driver driver) throws ApplyFailure {
-        boolean yes = options.yes() && plan.irreversible().isEmpty();
-        String given = options.approve() != null ? "id" : yes ? "yes" : "terminal";
-        if (given.equals("terminal") && progress.approved().isEmpty()) {
-            approve(plan.irreversible());
+    /** Collects the consent that the plan needs. What is missing is asked for at a terminal, and refused elsewhere. */
+    Consent obtainConsent(Driver driver) throws ApplyFailure {
+        String given = approvalMethod();
+        if (given.equals(APPROVED_AT_TERMINAL) && progress.approved().isEmpty()) {
+            askApproval(plan.irreversible());
         }
         var attested = new TreeMap<SiteName, String>();
         for (SiteName site : plan.attested()) {
@@ -58,7 +62,8 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
             } else if (options.attested().contains(site)) {
                 attested.put(site, String.valueOf(options.reason()));
             } else {
-                ask(site.text(), Messages.text("""
+                requireAnswer(
+                        site.text(), Messages.text("""
                         From outside, a site that is cut off looks like one that is dead. If the servers of `%s` are not
                         running and will not start by themselves, type the name of the site:""", site), Messages.text("""
                         Nobody has confirmed that the site `%s` is gone, and from outside a network partition looks the
@@ -67,10 +72,18 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
                 attested.put(site, askReason(site));
             }
         }
-        return new Consent(progress.approved().map(Entry.Approved::how).orElse(given), by, attested, copies(driver));
+        return new Consent(
+                progress.approved().map(Entry.Approved::how).orElse(given), user, attested, decideCopies(driver));
     }
 
-    /** How the operator knows that a site is lost, for the journal. */
+    /** Returns how this run is approved, as the journal names it. {@code --yes} covers no irreversible step. */
+    private String approvalMethod() {
+        if (options.approve() != null) {
+            return APPROVED_BY_ID;
+        }
+        return options.yes() && plan.irreversible().isEmpty() ? APPROVED_BY_YES : APPROVED_AT_TERMINAL;
+    }
+    /** Returns how the operator knows that a site is lost, for the journal. */
     private String askReason(SiteName site) throws ApplyFailure {
         String reason = options.reason();
         if (reason == null || reason.isBlank()) {
@@ -83,20 +96,20 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
         return reason;
     }
 
-    /** Who copies the stores of the survivors. Nothing is asked if the journal has that step as done or skipped. */
-    private Consent.Copies copies(Driver driver) throws ApplyFailure {
+    /** Decides who copies the stores of the surviving servers. Nothing is asked if that step is already done. */
+    private Consent.Copies decideCopies(Driver driver) throws ApplyFailure {
         if (options.noCopies()) {
             return Consent.Copies.DECLINED;
         }
         if (options.copiesMade()) {
             return Consent.Copies.MADE_BY_OPERATOR;
         }
-        boolean pending =
+        boolean isCopyPending =
                 plan.steps().stream().anyMatch(step -> !step.action().copies().isEmpty() && !progress.done(step.id()));
-        if (!pending || driver.copies()) {
+        if (!isCopyPending || driver.copies()) {
             return Consent.Copies.MADE;
         }
-        ask("copied", """
+        requireAnswer("copied", """
                 Copy the stores of the servers that the step `copy-stores` names, then type `copied`:""", Messages.text("""
                 The stores of the survivors should be copied before the quorum is forced, but stretchc cannot copy
                 them here: copy them and give `--copies-made`, or go on without copies and give
@@ -104,55 +117,54 @@ record Approval(Console console, ApplyOptions options, Plan plan, String id, Pro
         return Consent.Copies.MADE_BY_OPERATOR;
     }
 
-    private void approve(List<Step> irreversible) throws ApplyFailure {
-        if (!asks() && options.yes()) {
+    private void askApproval(List<Step> irreversible) throws ApplyFailure {
+        if (!canAsk() && options.yes()) {
             StepId first = irreversible.get(0).id();
             throw ApplyFailure.refused("""
                     `--yes` does not approve what cannot be undone, and the plan has %s such [step|steps], from `%s` on. Give
                     `--approve %s` when you have read the plan.""", irreversible.size(), first, shortId());
         }
-        boolean undone = irreversible.isEmpty();
-        if (asks()) {
+        boolean isReversible = irreversible.isEmpty();
+        if (canAsk()) {
             console.say("The plan " + shortId() + " has " + plan.steps().size() + " steps; "
-                    + (undone ? "all can be undone." : irreversible.size() + " cannot be undone:"));
-            irreversible.stream().limit(20).forEach(s -> console.say("  " + s.id()));
+                    + (isReversible ? "all can be undone." : irreversible.size() + " cannot be undone:"));
+            irreversible.stream().limit(MAX_LISTED_STEPS).forEach(s -> console.say("  " + s.id()));
         }
-        ask(
-                undone ? "yes" : shortId(),
-                undone
+        requireAnswer(
+                isReversible ? "yes" : shortId(),
+                isReversible
                         ? "Type `yes` to approve it:"
-                        : "Type the first " + SHORTEST_ID + " digits of its id to approve it:",
+                        : "Type the first " + MIN_ID_DIGITS + " digits of its id to approve it:",
                 Messages.text("""
                         The plan is not approved yet. Read it with `stretchc show`, then give `--approve
-                        %s`%s.""", shortId(), undone ? ", or `--yes`" : ""));
+                        %s`%s.""", shortId(), isReversible ? ", or `--yes`" : ""));
     }
 
     /**
-     * Asks for a word.
+     * Requires the operator to type an answer.
      *
-     * @param otherwise what to say where nobody can be asked
+     * @param refusal the refusal if there is no terminal
      */
-    private void ask(String wanted, String question, String otherwise) throws ApplyFailure {
-        if (!asks()) {
-            throw ApplyFailure.refused("%s", otherwise);
+    private void requireAnswer(String expectedAnswer, String question, String refusal) throws ApplyFailure {
+        if (!canAsk()) {
+            throw ApplyFailure.refused("%s", refusal);
         }
-        if (!console.ask(question + " ").replaceFirst("^sha256:", "").equals(wanted)) {
-            throw ApplyFailure.refused("The answer was not `%s`. Nothing was done.", wanted);
+        if (!console.ask(question + " ").replaceFirst("^sha256:", "").equals(expectedAnswer)) {
+            throw ApplyFailure.refused("The answer was not `%s`. Nothing was done.", expectedAnswer);
         }
     }
 
-    /** Returns whether a person can be asked. */
-    private boolean asks() {
+    private boolean canAsk() {
         return options.canAsk(console);
     }
 
-    private boolean matches(String given) {
+    private boolean matchesPlanId(String given) {
         String digits = given.startsWith("sha256:") ? given.substring("sha256:".length()) : given;
-        return digits.length() >= SHORTEST_ID
-                && id.substring("sha256:".length()).startsWith(digits);
+        return digits.length() >= MIN_ID_DIGITS
+                && planId.substring("sha256:".length()).startsWith(digits);
     }
 
     private String shortId() {
-        return Plan.shortId(id);
+        return Plan.shortId(planId);
     }
 }

@@ -31,26 +31,26 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
      * Backs up every stream that has a leader, or refuses. Streams and consumers without a leader are only named: they
      * cannot be backed up, and are usually the reason for the plan.
      */
-    void take(String directory, ClusterSnapshot seen) throws ApplyFailure, QueryFault {
+    void take(String directory, ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
         BackupView result;
         try (var accounts = new LiveAccounts(connection.logins(console, topology))) {
             result = new BackupRun(console, directory, PARALLEL_STREAMS, CHUNK_BYTES, WINDOW_BYTES)
-                    .take(seen, accounts, List.of(), List.of());
+                    .take(snapshot, accounts, List.of(), List.of());
         } catch (BackupException | CredentialsException e) {
             throw ApplyFailure.refused("There is no backup, and nothing was done. %s", e.getMessage());
         }
         console.err().print(result.text());
-        requireStreamsWithLeader(result, seen, directory);
+        requireStreamsWithLeader(result, snapshot, directory);
     }
 
     /**
-     * Backs up for a plan that resumes without its journal. A new backup would replace the earlier one, which may be the only
-     * copy of messages that the plan has deleted since.
+     * Backs up for a plan that resumes without its journal. A new backup would replace the earlier one, which may be
+     * the only copy of messages that the plan has deleted since.
      */
-    void takeUnlessPresent(String directory, ClusterSnapshot seen) throws ApplyFailure, QueryFault {
+    void takeUnlessPresent(String directory, ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
         if (Directories.list(Path.of(directory)).isEmpty()) {
             console.say("There is no backup from before this plan began, so the streams are saved as they are now.");
-            take(directory, seen);
+            take(directory, snapshot);
         } else {
             console.say(Messages.text("""
                     No new backup is taken: `%s` may hold the only one from before this plan began. To check it:
@@ -58,9 +58,9 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
         }
     }
 
-    static void requireStreamsWithLeader(BackupView result, ClusterSnapshot seen, String directory)
+    static void requireStreamsWithLeader(BackupView result, ClusterSnapshot snapshot, String directory)
             throws ApplyFailure {
-        Set<StreamId> withLeader = seen.streams().stream()
+        Set<StreamId> withLeader = snapshot.streams().stream()
                 .filter(stream -> stream.now().leader() != null)
                 .map(StreamId::of)
                 .collect(Collectors.toSet());

@@ -12,16 +12,19 @@ import java.util.Optional;
 /** Compares a running server with its compiled configuration. */
 record CompiledComparison(LiveTopology topology, Console console) implements PlannedEnd.Comparison {
     @Override
-    public Optional<String> unlike(ServerName server, ClusterSnapshot now) {
-        return RunningSettings.unlike(topology, now, server, console);
+    public Optional<String> unlike(ServerName server, ClusterSnapshot snapshot) {
+        return RunningSettings.unlike(topology, snapshot, server, console);
     }
 
     @Override
-    public boolean confirms(ServerName server, ClusterSnapshot now) {
-        return now.server(server)
+    public boolean confirms(ServerName server, ClusterSnapshot snapshot) {
+        return snapshot.server(server)
                 .map(state -> state.now().configDigest())
                 .filter(digest -> ExpectedDigests.of(
-                                topology, now, console, model -> model.name().equals(server))
+                                topology,
+                                snapshot,
+                                console,
+                                model -> model.name().equals(server))
                         .containsValue(digest))
                 .isPresent();
     }

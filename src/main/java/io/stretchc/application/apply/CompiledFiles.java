@@ -17,16 +17,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The compiled files that servers get while a plan is applied. */
+/** Checks that the compiled files which a plan deploys match the topology. */
 final class CompiledFiles {
     private CompiledFiles() {}
 
     /**
-     * A file that is older than the topology; empty if there is none. A server that gets it would read it without a fault, and
-     * nothing would have changed.
+     * Finds a compiled file that is older than the topology. A server would load it without any error, and the change
+     * would silently not happen.
      *
      * @param out the directory of the compiled files
-     * @param file the topology
+     * @param file the topology file
      * @param servers the servers that get a new configuration
      */
     static Optional<Path> outdated(Console console, String out, String file, Set<ServerName> servers) {
@@ -44,16 +44,16 @@ final class CompiledFiles {
         try {
             return new OutputDirectory(root, String.valueOf(Path.of(file).getFileName()))
                     .changes(texts, false).stream()
-                            .filter(c -> c.kind() == Change.Kind.CHANGE && c.matters() && !onlyTags(c))
+                            .filter(c -> c.kind() == Change.Kind.CHANGE && c.matters() && !differsOnlyInTags(c))
                             .map(c -> root.resolve(c.path()))
                             .findFirst();
         } catch (OutputException e) {
-            return Optional.empty(); // whoever reads the file says what is wrong
+            return Optional.empty(); // the driver reports an unreadable file when it needs it
         }
     }
 
-    /** Plans write the tags of servers into the compiled files. */
-    private static boolean onlyTags(Change change) {
+    /** Plans write temporary tags into the compiled files, so other tags do not make a file outdated. */
+    private static boolean differsOnlyInTags(Change change) {
         Optional<String> before = TagsLine.changed(change.before(), List.of());
         return before.isPresent() && before.equals(TagsLine.changed(change.after(), List.of()));
     }

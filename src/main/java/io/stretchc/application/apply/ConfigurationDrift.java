@@ -22,19 +22,20 @@ import java.util.Set;
  * @param matches how each running server matches the topology of the plan
  * @param configuredEarlier the servers that a run without a journal has evidently configured
  */
-record ConfigurationDrift(ClusterSnapshot seen, Map<ServerName, LiveMatch> matches, Set<ServerName> configuredEarlier) {
+record ConfigurationDrift(
+        ClusterSnapshot snapshot, Map<ServerName, LiveMatch> matches, Set<ServerName> configuredEarlier) {
     /** Describes each changed value; empty if there is none. */
-    List<String> find(List<ObservedConfiguration> planned) {
-        var found = new ArrayList<String>();
+    List<String> findChanges(List<ObservedConfiguration> planned) {
+        var changes = new ArrayList<String>();
         for (ObservedConfiguration before : planned) {
-            LiveMatch now = matches.get(before.server());
-            if (now != null && !runsTarget(before.server(), now)) {
-                List<String> values = changedValues(before, now);
-                found.addAll(
-                        values.isEmpty() ? changedDigest(before, now).stream().toList() : values);
+            LiveMatch match = matches.get(before.server());
+            if (match != null && !runsTarget(before.server(), match)) {
+                List<String> values = changedValues(before, match);
+                changes.addAll(
+                        values.isEmpty() ? changedDigest(before, match).stream().toList() : values);
             }
         }
-        return found;
+        return changes;
     }
 
     /** A plan lets a server keep tags that streams still need, so tags alone are no difference. */
@@ -49,19 +50,22 @@ record ConfigurationDrift(ClusterSnapshot seen, Map<ServerName, LiveMatch> match
         return change.kind().equals("server_tags");
     }
 
-    private static List<String> changedValues(ObservedConfiguration before, LiveMatch now) {
-        return now.reportedDifferences().stream()
+    private static List<String> changedValues(ObservedConfiguration before, LiveMatch match) {
+        return match.reportedDifferences().stream()
                 .filter(change -> !isTags(change))
                 .map(ReportedChange::of)
                 .filter(change -> !before.changes().contains(change))
                 .map(change -> Messages.text(
                         "`%s` of server `%s` is now %s, and the plan expects %s",
-                        change.setting(), before.server(), shown(change.before()), shown(expected(before, change))))
+                        change.setting(),
+                        before.server(),
+                        shown(change.before()),
+                        shown(expectedValue(before, change))))
                 .toList();
     }
 
-    /** The value that the plan saw. A setting that the plan does not change had its target value. */
-    private static String expected(ObservedConfiguration before, ReportedChange current) {
+    /** Returns the value that the plan saw. A setting that the plan does not change had its target value. */
+    private static String expectedValue(ObservedConfiguration before, ReportedChange current) {
         return before.changes().stream()
                 .filter(change -> change.setting().equals(current.setting()))
                 .map(ReportedChange::before)
@@ -69,11 +73,11 @@ record ConfigurationDrift(ClusterSnapshot seen, Map<ServerName, LiveMatch> match
                 .orElse(current.after());
     }
 
-    private Optional<String> changedDigest(ObservedConfiguration before, LiveMatch now) {
-        String cause = now.verdict() == LiveMatch.Verdict.UNCONFIRMED
+    private Optional<String> changedDigest(ObservedConfiguration before, LiveMatch match) {
+        String cause = match.verdict() == LiveMatch.Verdict.UNCONFIRMED
                 ? "; comparing it with the plan's needs every variable of the configuration"
                 : ", so a setting that it does not report has changed, such as a user or a permission";
-        return seen.server(before.server())
+        return snapshot.server(before.server())
                 .map(server -> server.now().configDigest())
                 .filter(digest -> !before.digest().isEmpty() && !digest.equals(before.digest()))
                 .map(digest -> "server " + Messages.of(before.server())

@@ -46,7 +46,7 @@ final class EmptyStores implements EmptyStoreConfirmation {
     }
 
     /**
-     * Why this run would reach a start that nobody can confirm; empty if it would not.
+     * Returns the refusal if this run would reach a start whose empty store nobody can confirm.
      *
      * @param needsConfirmation whether the driver relies on the operator for the store of a start
      */
@@ -57,7 +57,7 @@ final class EmptyStores implements EmptyStoreConfirmation {
         for (Step step : pending) {
             Action start = step.action();
             if (!begun.contains(step) && needsConfirmation.test(start) && !isConfirmedByOption(start)) {
-                return Optional.of(refusal(step, start));
+                return Optional.of(describeRefusal(step, start));
             }
             if (step.id().text().equals(options.pauseAfter())) {
                 break;
@@ -66,8 +66,8 @@ final class EmptyStores implements EmptyStoreConfirmation {
         return Optional.empty();
     }
 
-    private String refusal(Step step, Action start) {
-        String remedy = pendingStop(start)
+    private String describeRefusal(Step step, Action start) {
+        String remedy = findPendingStop(start)
                 .map(stop -> Messages.text("""
                         apply with `--pause-after %s`, rename the store, then apply with `--stores-empty`""", stop.id()))
                 .orElse("check that the stores of the servers that the plan starts empty have no files, then apply"
@@ -79,10 +79,10 @@ final class EmptyStores implements EmptyStoreConfirmation {
 
     /** The option cannot be true of a server that is still to be stopped: it is using its store. */
     private boolean isConfirmedByOption(Action start) {
-        return options.storesEmpty() && pendingStop(start).isEmpty();
+        return options.storesEmpty() && findPendingStop(start).isEmpty();
     }
 
-    private Optional<Step> pendingStop(Action start) {
+    private Optional<Step> findPendingStop(Action start) {
         return pending.stream()
                 .takeWhile(step -> !step.action().equals(start))
                 .filter(step -> Objects.equals(start.starts(), step.action().stops())

@@ -30,91 +30,94 @@ import org.jspecify.annotations.Nullable;
 
 /** The journal of a plan on disk: the entries of earlier runs, and those that this run adds. */
 public final class JournalFile implements AutoCloseable {
-    /** What to do before anything was done. */
+    /** The remedy for a journal that fails before the run has changed anything. */
     static final String NOTHING_DONE = " Nothing was done. Check the free space and the permissions, or name another"
             + " journal with `--journal`.";
 
-    private static final JournalCodec.Reading.Good NEW = new JournalCodec.Reading.Good(List.of(), 0, "");
+    private static final JournalCodec.Reading.Good EMPTY_JOURNAL = new JournalCodec.Reading.Good(List.of(), 0, "");
 
     private final JournalCodec codec = new JournalCodec();
     final String name;
     private final @Nullable AppendOnly file;
     final Progress progress;
     private int entries;
-    private String last;
-    private boolean over;
+    /** The last line, which the checksum of the next line covers. */
+    private String lastLine;
+
+    private boolean isClosed;
 
     private JournalFile(String name, @Nullable AppendOnly file, JournalCodec.Reading.Good before) {
         this.name = name;
         this.file = file;
         this.progress = Progress.of(before.entries());
         this.entries = before.entries().size();
-        this.last = before.last();
+        this.lastLine = before.last();
     }
 
-    /** The default place of a plan's journal. */
-    static String name(String plan) {
+    /** Returns the default path of the journal of a plan file. */
+    static String defaultPath(String plan) {
         return plan + ".journal.jsonl";
     }
 
     /**
-     * Sets aside a plan that was applied to its end, and its journal, since a new plan is written to its file. The new one
-     * may have the same id: the second loss of a site looks like the first.
+     * Archives a finished plan and its journal before a new plan is written to the same file. The new plan may have the
+     * same id, because the second loss of a site looks like the first, and must not count as applied.
      */
     public static void renew(String plan, PrintWriter notes) throws IOException {
-        Path path = Path.of(name(plan));
-        Optional<Progress> applied = earlier(path).filter(p -> p.finished().isPresent());
+        Path path = Path.of(defaultPath(plan));
+        Optional<Progress> applied = readProgress(path).filter(p -> p.finished().isPresent());
         if (applied.isPresent()) {
-            setAside(path, name(plan), applied.get(), notes);
+            archive(path, defaultPath(plan), applied.get(), notes);
             if (Files.isRegularFile(Path.of(plan))) {
-                String kept = plan + "." + suffix(applied.get());
-                Files.copy(Path.of(plan), Path.of(kept), StandardCopyOption.REPLACE_EXISTING);
-                notes.println("The plan that was applied from this file is kept as `" + Messages.sentence(kept) + "`.");
+                String archivedPlan = plan + "." + archiveSuffix(applied.get());
+                Files.copy(Path.of(plan), Path.of(archivedPlan), StandardCopyOption.REPLACE_EXISTING);
+                notes.println("The plan that was applied from this file is kept as `" + Messages.sentence(archivedPlan)
+                        + "`.");
             }
         }
     }
 
-    /** Where the topology of a plan is kept while it is carried out. */
+    /** Returns where a copy of the topology is kept while the plan is being applied. */
     public static Path topologyOf(String plan) {
         return Path.of(plan + ".topology.yaml");
     }
 
-    /** Returns whether a plan in this file was begun and is not at its end. */
+    /** Returns whether the plan in this file has begun and is not finished. */
     public static boolean begun(String plan) throws IOException {
-        return earlier(Path.of(name(plan)))
+        return readProgress(Path.of(defaultPath(plan)))
                 .filter(p -> p.anyCalled() && p.finished().isEmpty())
                 .isPresent();
     }
 
-    /** The states of a plan's steps, according to this journal of it. One that cannot be used ends the command. */
+    /** Reads the state of each step from a journal. An unusable journal ends the command. */
     public static SortedMap<StepId, StepState> states(String name, PlanCodec.Reading.Good plan) {
-        String fault;
+        String problem;
         try {
             JournalCodec.Reading reading = read(InputFile.path(name));
-            if (reading instanceof JournalCodec.Reading.Good good && isOf(good, plan.id())) {
-                Progress progress = Progress.of(good.entries());
+            if (reading instanceof JournalCodec.Reading.Good journal && belongsTo(journal, plan.id())) {
+                Progress progress = Progress.of(journal.entries());
                 var states = new TreeMap<StepId, StepState>();
                 plan.plan().steps().forEach(s -> states.put(s.id(), progress.state(s.id())));
                 return states;
             }
-            fault = reading instanceof JournalCodec.Reading.Bad bad
+            problem = reading instanceof JournalCodec.Reading.Bad bad
                     ? "cannot be shown. " + bad.reason()
                     : "does not belong to this plan.";
         } catch (IOException e) {
-            fault = "cannot be read: " + e.getMessage() + ".";
+            problem = "cannot be read: " + e.getMessage() + ".";
         }
-        throw new CommandExitException(ExitCode.INVALID, "the journal " + Messages.of(name) + " " + fault);
+        throw new CommandExitException(ExitCode.INVALID, "the journal " + Messages.of(name) + " " + problem);
     }
 
-    private static Optional<Progress> earlier(Path path) throws IOException {
-        return Files.isRegularFile(path) && read(path) instanceof JournalCodec.Reading.Good good
-                ? Optional.of(Progress.of(good.entries()))
+    private static Optional<Progress> readProgress(Path path) throws IOException {
+        return Files.isRegularFile(path) && read(path) instanceof JournalCodec.Reading.Good journal
+                ? Optional.of(Progress.of(journal.entries()))
                 : Optional.empty();
     }
 
-    /** Opens the journal; a dry run only reads it. The journal of another plan is set aside, and {@code notes} say so. */
+    /** Opens and locks the journal; a dry run only reads it. The journal of another plan is archived first. */
     static JournalFile open(ApplyOptions options, String plan, PrintWriter notes) throws ApplyFailure, RecorderFault {
-        String name = options.journal() == null ? name(options.file()) : options.journal();
+        String name = options.journal() == null ? defaultPath(options.file()) : options.journal();
         try {
             Path path = Path.of(name);
             if (Files.exists(path) && !Files.isRegularFile(path)) {
@@ -123,24 +126,24 @@ public final class JournalFile implements AutoCloseable {
                         `--journal`.""", name);
             }
             if (options.dryRun()) {
-                JournalCodec.Reading.Good good = Files.exists(path) ? entries(name, read(path)) : NEW;
-                return new JournalFile(name, null, isOf(good, plan) ? good : NEW);
+                JournalCodec.Reading.Good journal = Files.exists(path) ? requireValid(name, read(path)) : EMPTY_JOURNAL;
+                return new JournalFile(name, null, belongsTo(journal, plan) ? journal : EMPTY_JOURNAL);
             }
             AppendOnly file = lock(path, name);
-            boolean done = false;
+            boolean opened = false;
             try {
-                JournalCodec.Reading.Good good = entries(name, new JournalCodec().read(file.content()));
-                if (!isOf(good, plan)) {
-                    setAside(path, name, Progress.of(good.entries()), notes);
+                JournalCodec.Reading.Good journal = requireValid(name, new JournalCodec().read(file.content()));
+                if (!belongsTo(journal, plan)) {
+                    archive(path, name, Progress.of(journal.entries()), notes);
                     file.close();
                     file = lock(path, name);
-                    good = entries(name, new JournalCodec().read(file.content()));
+                    journal = requireValid(name, new JournalCodec().read(file.content()));
                 }
-                file.truncate(good.bytes());
-                done = true;
-                return new JournalFile(name, file, good);
+                file.truncate(journal.bytes());
+                opened = true;
+                return new JournalFile(name, file, journal);
             } finally {
-                if (!done) {
+                if (!opened) {
                     file.close();
                 }
             }
@@ -157,26 +160,26 @@ public final class JournalFile implements AutoCloseable {
                         Ctrl-Z, `fg` continues it.""", name));
     }
 
-    /** A journal without entries is of any plan. */
-    private static boolean isOf(JournalCodec.Reading.Good journal, String plan) {
+    /** A journal without entries belongs to any plan. */
+    private static boolean belongsTo(JournalCodec.Reading.Good journal, String plan) {
         return Progress.of(journal.entries())
                 .opened()
                 .map(o -> o.plan().equals(plan))
                 .orElse(true);
     }
 
-    /** Renames the journal of a plan that no apply is carrying out. */
-    private static void setAside(Path path, String name, Progress progress, PrintWriter notes) throws IOException {
-        String aside = name + "." + suffix(progress);
-        AtomicFile.replace(path, Path.of(aside));
+    /** Renames the journal of a plan that is not being applied. */
+    private static void archive(Path path, String name, Progress progress, PrintWriter notes) throws IOException {
+        String archivedName = name + "." + archiveSuffix(progress);
+        AtomicFile.replace(path, Path.of(archivedName));
         if (progress.finished().isEmpty()) {
             notes.println("An earlier plan with this file name was not applied to its end. Its journal is now `"
-                    + Messages.sentence(aside) + "`.");
+                    + Messages.sentence(archivedName) + "`.");
         }
     }
 
-    /** The end of the name of a file that is set aside: when its plan was applied, and the plan's id. */
-    private static String suffix(Progress progress) {
+    /** Returns the suffix of an archived file: when its plan was applied, and the plan's id. */
+    private static String archiveSuffix(Progress progress) {
         return progress.opened().map(o -> PlanFile.dated(o.at(), o.plan())).orElseThrow();
     }
 
@@ -186,7 +189,8 @@ public final class JournalFile implements AutoCloseable {
         }
     }
 
-    private static JournalCodec.Reading.Good entries(String name, JournalCodec.Reading reading) throws ApplyFailure {
+    private static JournalCodec.Reading.Good requireValid(String name, JournalCodec.Reading reading)
+            throws ApplyFailure {
         if (reading instanceof JournalCodec.Reading.Bad bad) {
             throw ApplyFailure.invalid("The journal `%s` cannot be used. %s %s", name, bad.reason(), bad.wayOut());
         }
@@ -197,14 +201,18 @@ public final class JournalFile implements AutoCloseable {
         if (file == null) {
             throw new IllegalStateException("a dry run writes nothing");
         }
-        if (over) {
+        if (isClosed) {
             throw new RecorderFault("Interrupted.");
         }
         try {
-            String line = codec.line(entries + 1, last, entry);
-            file.append(line, !tells(entry));
+            String line = codec.line(entries + 1, lastLine, entry);
+            if (isInformational(entry)) {
+                file.append(line);
+            } else {
+                file.appendAndSync(line);
+            }
             entries++;
-            last = line;
+            lastLine = line;
         } catch (IOException e) {
             throw new RecorderFault("The journal " + Messages.of(name) + " cannot be written: "
                     + Messages.sentence(String.valueOf(e.getMessage())) + ".");
@@ -215,9 +223,10 @@ public final class JournalFile implements AutoCloseable {
     }
 
     /**
-     * Entries that only report what happened: no call follows from them, and a run that does not find them looks again. They reach the disk together with the next entry that announces a call.
+     * These entries announce no call, and a run that misses them observes the cluster again. So they need no sync of
+     * their own, and reach the disk with the next entry that does.
      */
-    private static boolean tells(Entry entry) {
+    private static boolean isInformational(Entry entry) {
         return entry instanceof Entry.Begin
                 || entry instanceof Entry.Reply
                 || entry instanceof Entry.RepairReply
@@ -225,13 +234,13 @@ public final class JournalFile implements AutoCloseable {
     }
 
     /** Writes the last entry of a run that stops, if possible; no entry is written after it. */
-    synchronized void close(Entry.Stopped entry) {
+    synchronized void closeWith(Entry.Stopped entry) {
         try {
             write(entry);
         } catch (RecorderFault e) {
             // the run stops in any case, and reports why
         }
-        over = true;
+        isClosed = true;
     }
 
     @Override

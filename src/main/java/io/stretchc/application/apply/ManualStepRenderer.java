@@ -1,15 +1,18 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.nats.Contexts;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -17,48 +20,78 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a plan says to a person, with what it does not know: the directory of the configurations, and a login for the commands of
- * the {@code nats} CLI that works beside {@code apply}.
+ * Completes the instructions of a manual step with what only {@code apply} knows. A plan is portable, so its text has
+ * two placeholders: {@code OUT/} for the directory of the compiled files, and a {@code --context} option for the
+ * credentials of the {@code nats} CLI.
  */
 record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cluster)
         implements UnaryOperator<String> {
-    private static final String WHERE =
-            ", where OUT is the output directory of `stretchc compile`( or `stretchc arbiter`)?,?";
-    private static final Pattern CONTEXT = Pattern.compile(" --context='?([^' `]+)'?");
+    /** The plan's explanation of {@code OUT/}, which is dropped together with the placeholder. */
+    private static final Pattern OUT_EXPLANATION =
+            Pattern.compile(", where OUT is the output directory of `stretchc compile`( or `stretchc arbiter`)?,?");
 
+    private static final Pattern CONTEXT_OPTION = Pattern.compile(" --context='?([^' `]+)'?");
+
+    // REMOVE: render(step), together with `implements UnaryOperator<String>`
     @Override
     public String apply(String text) {
-        Matcher context = CONTEXT.matcher(text);
-        String login = context.find() ? login(context.group(1)) : "";
-        String shown = context.reset().replaceAll(Matcher.quoteReplacement(login));
-        String known = shown.replaceFirst(WHERE, "");
-        Path values = Path.of(options.out(), cluster.directory(), "helm");
-        boolean chart = !known.equals(shown) && !known.contains("with the line") && Files.isDirectory(values);
-        return (chart ? "for pods, `helm upgrade` with the values in " + Messages.of(values) + "; otherwise " : "")
-                + known.replace("OUT/", options.out() + "/")
-                + variable(login)
-                        .map(v -> ". The command takes the password from the variable " + Messages.of(v))
+        return fillPlaceholders(text);
+    }
+
+    String render(Step step) {
+        Path helmValues = Path.of(options.out(), cluster.directory(), "helm");
+        String instructions = fillPlaceholders(step.byHand().expect());
+        if (installsCompiledFileUnchanged(step.action()) && Files.isDirectory(helmValues)) {
+            return "for pods, `helm upgrade` with the values in " + Messages.of(helmValues) + "; otherwise "
+                    + instructions;
+        }
+        return instructions;
+    }
+
+    /** The Helm values have the topology's tags, so they cannot stand for a configuration with temporary tags. */
+    private boolean installsCompiledFileUnchanged(Action action) {
+        if (action instanceof ConfigureServer configure) {
+            return cluster.all()
+                    .anyMatch(server ->
+                            server.name().equals(configure.server()) && Tag.same(configure.tags(), server.tags()));
+        }
+        return action instanceof StartServer;
+    }
+
+    private String fillPlaceholders(String text) {
+        String withDirectory = OUT_EXPLANATION.matcher(text).replaceFirst("").replace("OUT/", options.out() + "/");
+        Matcher contextOption = CONTEXT_OPTION.matcher(withDirectory);
+        if (!contextOption.find()) {
+            return withDirectory;
+        }
+        CliCredentials credentials = chooseCredentials(contextOption.group(1));
+        return contextOption.replaceAll(Matcher.quoteReplacement(credentials.arguments()))
+                + credentials
+                        .passwordVariable()
+                        .map(name -> ". The command takes the password from the variable " + Messages.of(name))
                         .orElse("");
     }
 
-    /** The options for the login of {@code apply}, or else a context that is there. */
-    private String login(String name) {
-        Connection own = options.connection();
-        Map<String, String> environment = console.environment();
-        if (Stream.of("--context", "--user", "--creds", "--nkey").anyMatch(own.options()::containsKey)) {
-            return own.typed()
-                    .replaceAll(" --(account-context|tls-name|lab) ('[^']*'|\\S+)", "")
-                    .replaceAll(" --password-env (\\S+)", " --password \"\\$$1\"")
-                    .replaceAll(" --password-file ('[^']*'|\\S+)", " --password \"\\$(cat $1)\"");
+    /** The arguments that authenticate a {@code nats} command, and the environment variable that they rely on. */
+    private record CliCredentials(String arguments, Optional<String> passwordVariable) {}
+
+    /** Prefers the credentials of {@code apply} itself, then an installed context, then the compiled context file. */
+    private CliCredentials chooseCredentials(String contextName) {
+        if (options.connection().hasIdentity()) {
+            return new CliCredentials(options.connection().toNatsCliArguments(), Optional.empty());
         }
-        if (environment.keySet().stream().anyMatch(k -> k.matches("NATS_(CONTEXT|USER|CREDS|NKEY)"))) {
-            return "";
+        if (Stream.of("NATS_CONTEXT", "NATS_USER", "NATS_CREDS", "NATS_NKEY")
+                .anyMatch(console.environment()::containsKey)) {
+            return new CliCredentials("", Optional.empty());
         }
-        Path compiled = Path.of(options.out(), cluster.directory(), "contexts", name + ".json");
-        return " --context=" + ShownWord.of(installed(name) || !Files.exists(compiled) ? name : compiled.toString());
+        Path compiled = Path.of(options.out(), cluster.directory(), "contexts", contextName + ".json");
+        if (isContextInstalled(contextName) || !Files.exists(compiled)) {
+            return new CliCredentials(" --context=" + ShownWord.of(contextName), Optional.empty());
+        }
+        return new CliCredentials(" --context=" + ShownWord.of(compiled.toString()), findPasswordVariable(contextName));
     }
 
-    private boolean installed(String name) {
+    private boolean isContextInstalled(String name) {
         try {
             new Contexts(console.environment()).load(name);
             return true;
@@ -67,13 +100,12 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
         }
     }
 
-    /** The variable with the password of a compiled context. */
-    private Optional<String> variable(String login) {
+    /** A compiled context has no password, only the name of the variable that holds it. */
+    private Optional<String> findPasswordVariable(String contextName) {
         return cluster.access().accounts().stream()
-                .flatMap(a -> a.users().stream())
-                .filter(u ->
-                        u.context() != null && login.endsWith("/" + u.context().name() + ".json"))
-                .flatMap(u -> Stream.ofNullable(u.passwordVariable()))
+                .flatMap(account -> account.users().stream())
+                .filter(user -> user.context() != null && user.context().name().equals(contextName))
+                .flatMap(user -> Stream.ofNullable(user.passwordVariable()))
                 .findFirst();
     }
 }

@@ -22,7 +22,7 @@ import java.util.Objects;
 final class PlannedStandbys {
     private PlannedStandbys() {}
 
-    /** Derives them again, as the planner did. */
+    /** Derives the standby servers again, as the planner did. */
     static List<ServerModel> of(Plan plan, ResolvedTopology topology) {
         return new DerivedStandbys(topology, plan.version())
                 .all().stream()

@@ -33,7 +33,7 @@ record StalePlanCheck(
         PlanTopology source,
         LiveTopology topology,
         ApplyBackups backups,
-        ClusterSnapshot seen) {
+        ClusterSnapshot snapshot) {
     private static final int MAX_LISTED_CHANGES = 8;
 
     /**
@@ -48,9 +48,10 @@ record StalePlanCheck(
                 .filter(configuration -> !configured.contains(configuration.server()))
                 .toList();
         if (!pending.isEmpty()) {
-            Map<ServerName, LiveMatch> matches =
-                    LiveMatch.of(comparison, seen, topology.adopting(seen).topology());
-            refuseIfChanged(new ConfigurationDrift(seen, matches, configuredServers(observed)).find(pending));
+            Map<ServerName, LiveMatch> matches = LiveMatch.of(
+                    comparison, snapshot, topology.adopting(snapshot).topology());
+            refuseIfChanged(
+                    new ConfigurationDrift(snapshot, matches, configuredServers(observed)).findChanges(pending));
         }
     }
 
@@ -69,28 +70,29 @@ record StalePlanCheck(
      * @return the reason why nothing is left to do; empty if the plan is to be applied
      */
     Optional<String> checkNewRun() throws ApplyFailure {
-        PlanResult now = planAgain();
-        if (now instanceof PlanResult.NothingToDo nothing) {
+        PlanResult replanned = planAgain();
+        if (replanned instanceof PlanResult.NothingToDo nothing) {
             return Optional.of(nothing.why());
         }
-        if (now instanceof PlanResult.Refused refused) {
-            var text = new StringBuilder("The plan does not fit the present state of the cluster." + unreachable());
+        if (replanned instanceof PlanResult.Refused refused) {
+            var text = new StringBuilder(
+                    "The plan does not fit the present state of the cluster." + describeUnreachableServers());
             for (Refusal reason : refused.reasons()) {
                 text.append("\n  ").append(reason.sentence()).append(' ').append(reason.wayOut());
             }
             throw ApplyFailure.refused("%s", text);
         }
-        refuseIfChanged(Staleness.findDifferences(plan, ((PlanResult.Planned) now).plan(), seen));
+        refuseIfChanged(Staleness.findDifferences(plan, ((PlanResult.Planned) replanned).plan(), snapshot));
         return Optional.empty();
     }
 
     /**
-     * Checks a plan that resumes without its journal. The planner gives other steps for a half-changed cluster, or none,
-     * so only greater risks count.
+     * Checks a plan that resumes without its journal. The planner gives other steps for a half-changed cluster, or
+     * none, so only greater risks count.
      */
     void checkResumedRun() throws ApplyFailure {
-        if (planAgain() instanceof PlanResult.Planned now) {
-            refuseIfChanged(Staleness.findGreaterRisks(plan, now.plan()));
+        if (planAgain() instanceof PlanResult.Planned replanned) {
+            refuseIfChanged(Staleness.findGreaterRisks(plan, replanned.plan()));
         }
     }
 
@@ -98,10 +100,10 @@ record StalePlanCheck(
         var input = new PlanInput(
                 topology.topology(),
                 plan.topology(),
-                seen,
-                new SnapshotCodec().fingerprint(seen),
+                snapshot,
+                new SnapshotCodec().fingerprint(snapshot),
                 plan.strategy().technique(),
-                backups.kept(),
+                backups.plannedBackups(),
                 List.of());
         return Planner.plan(input, plan.scenario());
     }
@@ -113,19 +115,19 @@ record StalePlanCheck(
         int unlisted = changes.size() - MAX_LISTED_CHANGES;
         throw ApplyFailure.refused(
                 "The plan is stale.%s What changed since it was made: %s%s. Make it again%s",
-                unreachable(),
+                describeUnreachableServers(),
                 String.join("; ", changes.stream().limit(MAX_LISTED_CHANGES).toList()),
                 unlisted > 0 ? "; and " + unlisted + " more" : "",
                 source.again(source.place()));
     }
 
     /** Names the unreachable servers that the plan relies on, which are the most frequent cause of a stale plan. */
-    private String unreachable() {
+    private String describeUnreachableServers() {
         List<ServerName> servers = plan.steps().stream()
                 .filter(step -> step.action().is(COUNTS_SERVERS))
                 .flatMap(step -> step.after().stream())
                 .flatMap(condition -> condition.answering().stream())
-                .filter(server -> seen.server(server).isEmpty())
+                .filter(server -> snapshot.server(server).isEmpty())
                 .distinct()
                 .toList();
         return servers.isEmpty() ? "" : " " + Messages.text("""

@@ -8,7 +8,7 @@ import java.util.List;
  * What stopping some servers does to one Raft group: the meta group, a stream or a consumer.
  *
  * @param size the number of peers that the group counts
- * @param hasLeader whether the group has a leader; without one, nobody reports which peers are current
+ * @param hasLeader whether the group has a leader; only a leader reports which peers are current
  * @param losesPeer whether a reachable peer is on a server that stops
  * @param reachablePeers the peers that are reachable now, including those that stop
  * @param remainingCurrentPeers the peers that keep running, are reachable and keep up with the leader

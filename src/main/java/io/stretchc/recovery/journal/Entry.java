@@ -119,8 +119,8 @@ public sealed interface Entry {
             @JsonProperty("step") StepId step) implements Entry {}
 
     /**
-     * A repair is about to scale down or delete a durable consumer. Until {@link ConsumerRestored} follows, every run has to
-     * give the consumer this configuration again.
+     * A repair is about to scale down or delete a durable consumer. Until {@link ConsumerRestored} follows, every run
+     * has to give the consumer this configuration again.
      *
      * @param config its configuration as JSON, without the values that look like secrets
      */

@@ -4,7 +4,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import java.time.Duration;
 
 /**
- * A request to the cluster or the driver that carries out a step or a repair. Creating a call has no effect; {@link
+ * A request to the cluster or the driver that performs a step or a repair. Creating a call has no effect; {@link
  * #making} makes it, and may be invoked again.
  *
  * @param detail the description for the journal

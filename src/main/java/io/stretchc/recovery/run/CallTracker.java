@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the calls of one step or one repair, one at a time and on another thread. It journals each call before making it, collects
- * the reply, and decides when the next attempt is due.
+ * Makes the calls of one step or one repair, one at a time and on another thread. It journals each call before making
+ * it, collects the reply, and decides when the next attempt is due.
  */
 final class CallTracker {
     private static final Logger LOG = LoggerFactory.getLogger(CallTracker.class);

@@ -89,7 +89,7 @@ public interface Driver {
 
     /** The result of a driver operation, with a text for the operator. */
     sealed interface Outcome {
-        /** The driver has carried out the operation. */
+        /** The driver has performed the operation. */
         record Acted(String what) implements Outcome {}
 
         /** The operation is a manual step; the text has the instructions. */

@@ -127,7 +127,9 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
         return invoke("configure", action.server(), () -> driver.configure(action, isReachable(action.server())));
     }
 
-    /** Makes a server reload the file that the driver has written: by a request from 2.10 on, before that by a signal. */
+    /**
+     * Makes a server reload the file that the driver has written: by a request from 2.10 on, before that by a signal.
+     */
     private Reply reload(Outcome written, ServerState server) throws QueryFault {
         if (written instanceof Outcome.ByPerson manualStep) {
             return Reply.good(

@@ -23,8 +23,8 @@ public interface EndCheck {
     }
 
     /**
-     * Returns whether a server provably runs the configuration that the topology has for it. An implementation that does
-     * not compare configurations accepts the conditions of the plan as proof.
+     * Returns whether a server provably runs the configuration that the topology has for it. An implementation that
+     * does not compare configurations accepts the conditions of the plan as proof.
      */
     default boolean confirms(ServerName server, ClusterSnapshot snapshot) {
         return true;

@@ -53,10 +53,11 @@ import org.slf4j.LoggerFactory;
  *   <li><b>Finish.</b> Write {@link Entry.Finished} with the invariants that are still violated.
  * </ol>
  *
- * <p><b>Resuming.</b> A run can be killed at any point. Every call is in the journal before it is made, and the next run
- * gets that journal as its {@link Progress}. It follows the same algorithm: an unfinished step begins again, is done at
- * once if its postconditions hold, and otherwise repeats its call, so every call must be safe to repeat. A half-done
- * repair is completed first. If the journal is lost, {@link ObservedProgress} reconstructs one from the cluster.
+ * <p><b>Resuming.</b> A run can be killed at any point. Every call is in the journal before it is made, and the next
+ * run gets that journal as its {@link Progress}. It follows the same algorithm: an unfinished step begins again, is
+ * done at once if its postconditions hold, and otherwise repeats its call, so every call must be safe to repeat. A
+ * half-done repair is completed first. If the journal is lost, {@link ObservedProgress} reconstructs one from the
+ * cluster.
  *
  * <p><b>Threads.</b> All decisions are made on the thread that calls {@link #run}. Only calls run on the executor.
  */

@@ -220,7 +220,9 @@ record LeaderCalls(
         return successorPayload(reportedBehind, peers);
     }
 
-    /** Returns the step-down payload that names the first candidate that can lead; empty if none can, and before 2.11. */
+    /**
+     * Returns the step-down payload that names the first candidate that can lead; empty if none can, and before 2.11.
+     */
     private String successorPayload(List<ServerName> candidates, List<Member> peers) {
         if (!ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(version)) {
             return "";

@@ -96,7 +96,9 @@ public final class ObservedProgress {
         return server != null && action.is(Trait.CONFIGURES) && !configurations.confirms(server, snapshot);
     }
 
-    /** Returns whether an effect cannot have been visible before the plan. A later step may restore an original value. */
+    /**
+     * Returns whether an effect cannot have been visible before the plan. A later step may restore an original value.
+     */
     private boolean isNew(StepEffect effect, List<StepEffect> earlier) {
         Action action = effect.step().action();
         if (action.starts() != null) {

@@ -56,8 +56,9 @@ final class PlanRepairs {
     }
 
     /**
-     * Removes again the servers that rejoined the meta group after their removal, and waits until they are gone. No step
-     * may run before that: a stream that gets a replica on such a server accepts no more changes once the server stops.
+     * Removes again the servers that rejoined the meta group after their removal, and waits until they are gone. No
+     * step may run before that: a stream that gets a replica on such a server accepts no more changes once the server
+     * stops.
      */
     void repeatUndoneRemovals() throws ApplyFailure, RecorderFault {
         ClusterSnapshot snapshot = poller.latest();
@@ -119,7 +120,9 @@ final class PlanRepairs {
                 .toList();
     }
 
-    /** Returns the call of a finished step if its preconditions hold again, to be repeated at most once per interval. */
+    /**
+     * Returns the call of a finished step if its preconditions hold again, to be repeated at most once per interval.
+     */
     private Optional<RepairRule.Request> repeat(Step step, ClusterSnapshot snapshot, Duration interval) {
         if (!step.before().stream().allMatch(condition -> condition.holds(snapshot))) {
             return Optional.empty();

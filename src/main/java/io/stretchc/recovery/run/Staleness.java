@@ -145,7 +145,9 @@ public final class Staleness {
         }
     }
 
-    /** An edit that has less to do than the approved one is not stale: some of its values are at their target already. */
+    /**
+     * An edit that has less to do than the approved one is not stale: some of its values are at their target already.
+     */
     private static void compareEdits(@Nullable Step approved, Step current, List<String> differences) {
         List<String> unplanned = RecordedValues.unapproved(current, approved).stream()
                 .map(StreamSettingChange::describeOldValue)

@@ -22,13 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes one step of a plan as a state machine; {@link ExecutionState} lists the states. The engine calls {@link
- * #advance} with each new snapshot, and the step then does the first of these that applies:
+ * Executes one step of a plan as a state machine; {@link ExecutionState} lists the states. The engine calls
+ * {@link #advance} with each new snapshot, and the step then does the first of these that applies:
  *
  * <ol>
  *   <li>If its result is observed, it is done. This comes first, so a step never repeats work that an interrupted run
  *       or the operator has already done.
- *   <li>If the cluster is stuck in a known way, it starts a repair; see {@link RepairRule}. A repair does not change the state.
+ *   <li>If the cluster is stuck in a known way, it starts a repair; see {@link RepairRule}. A repair does not change
+ *       the state.
  *   <li>If its preconditions hold and an attempt is due, it makes its call.
  *   <li>Otherwise it waits, until the {@link StepWatchdog} stops the run.
  * </ol>
@@ -36,7 +37,9 @@ import org.slf4j.LoggerFactory;
 final class StepExecution {
     private static final Logger LOG = LoggerFactory.getLogger(StepExecution.class);
 
-    /** How long an account may fail to list its streams, as it does right after an election, before the step goes on. */
+    /**
+     * How long an account may fail to list its streams, as it does right after an election, before the step goes on.
+     */
     private static final Duration STREAM_LISTING_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long the final verification waits while the same invariants stay violated. */
@@ -285,8 +288,8 @@ final class StepExecution {
     }
 
     /**
-     * Runs the {@link UnplannedLosses} check before the plan's first removal. After that it would prove nothing, because
-     * a lost stream may have come back empty.
+     * Runs the {@link UnplannedLosses} check before the plan's first removal. After that it would prove nothing,
+     * because a lost stream may have come back empty.
      *
      * @return whether the call may be made; false if the streams could not be listed yet
      */
@@ -326,7 +329,9 @@ final class StepExecution {
                 : Optional.empty();
     }
 
-    /** Runs in the state CREATING_CONSUMERS. It is a separate call, so that it also follows an earlier run's restore. */
+    /**
+     * Runs in the state CREATING_CONSUMERS. It is a separate call, so that it also follows an earlier run's restore.
+     */
     private void createMissingConsumers() throws ApplyFailure, RecorderFault {
         if (consumerCreationCalls.hasSucceeded()) {
             session.note(step, consumerCreationCalls.lastReply());
@@ -369,7 +374,9 @@ final class StepExecution {
         session.reportDone(step, millis, how);
     }
 
-    /** Returns whether one of these conditions keeps the step from making its call, or the verification from passing. */
+    /**
+     * Returns whether one of these conditions keeps the step from making its call, or the verification from passing.
+     */
     boolean isBlockedBy(List<Condition> candidates, ClusterSnapshot snapshot) {
         if (state == ExecutionState.VERIFYING) {
             return !conditions.unmet(candidates, snapshot).isEmpty();

@@ -76,7 +76,9 @@ final class StepRepairs {
         return rules;
     }
 
-    /** Finds the server that must join the meta group for this step: its own, or the arbiter that is to bring a leader. */
+    /**
+     * Finds the server that must join the meta group for this step: its own, or the arbiter that is to bring a leader.
+     */
     private Optional<RestartServer> findServerToJoin() {
         Action action = step.action();
         if (awaitsFirstMetaLeader()) {
@@ -249,8 +251,8 @@ final class StepRepairs {
     }
 
     /**
-     * Recreates a consumer whose only replica was on a permanently lost server. It has lost its position and never gets a
-     * leader again, and the move of its stream waits for it (2.10.27).
+     * Recreates a consumer whose only replica was on a permanently lost server. It has lost its position and never gets
+     * a leader again, and the move of its stream waits for it (2.10.27).
      */
     private final class RecreateConsumerRule implements RepairRule {
         private final StreamId stream;

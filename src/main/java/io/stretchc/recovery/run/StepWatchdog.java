@@ -24,8 +24,8 @@ final class StepWatchdog {
     private static final Duration REMOVED_SERVER_CHECK_DELAY = Duration.ofSeconds(5);
 
     /**
-     * How long a dead end must last before it stops the run. A replica can briefly be ahead of its leader while messages
-     * arrive, or have fewer messages than before while its server starts.
+     * How long a dead end must last before it stops the run. A replica can briefly be ahead of its leader while
+     * messages arrive, or have fewer messages than before while its server starts.
      */
     private static final Duration DEAD_END_GRACE_PERIOD = Duration.ofSeconds(15);
 

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Sends {@code STREAM.UPDATE}. That request replaces the whole configuration, so each one is built from the configuration
- * that the server has at that moment, and changes only the values of its step.
+ * Sends {@code STREAM.UPDATE}. That request replaces the whole configuration, so each one is built from the
+ * configuration that the server has at that moment, and changes only the values of its step.
  *
  * @param snapshot the snapshot on which the step acts
  */

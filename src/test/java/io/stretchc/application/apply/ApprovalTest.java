@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Engines;
+import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.ManualDriver;
@@ -46,11 +46,11 @@ class ApprovalTest {
     private @Nullable String pauseAfter;
 
     @Test
-    void resumingDoesNotAskForCopiesThatTheJournalRecords() throws ApplyFailure {
+    void aResumedRunDoesNotAskForStoreCopiesThatTheJournalRecords() throws ApplyFailure {
         progress.add(new Entry.Attested(Instant.EPOCH, US, "fire", "me"));
         assertThatThrownBy(this::consent).hasMessageContaining("--copies-made");
 
-        done("copy-stores");
+        markDone("copy-stores");
 
         assertThat(consent().attested()).containsEntry(US, "fire");
     }
@@ -65,15 +65,15 @@ class ApprovalTest {
 
     @Test
     void aTerminalAsksHowTheOperatorKnowsThatTheSiteIsLost() throws ApplyFailure {
-        typed("us\nthe building has no power\ncopied\n");
+        typeAtTerminal("us\nthe building has no power\ncopied\n");
         assertThat(consent().attested()).containsEntry(US, "the building has no power");
 
-        typed("us\n\ncopied\n");
+        typeAtTerminal("us\n\ncopied\n");
         assertThatThrownBy(this::consent).hasMessageContaining("needs a reason");
     }
 
     @Test
-    void withoutATerminalAnEmptyStoreNeedsTheOption() {
+    void withoutATerminalAStartWithAnEmptyStoreNeedsStoresEmpty() {
         assertThat(emptyStoreRefusal()).get().asString().contains("start-emea_4", "--stores-empty");
 
         storesEmpty = true;
@@ -81,14 +81,14 @@ class ApprovalTest {
     }
 
     @Test
-    void aStartThatTheJournalRecordsNeedsNoConfirmation() {
-        done("start-emea_4");
+    void aCompletedStartNeedsNoEmptyStoreConfirmation() {
+        markDone("start-emea_4");
 
         assertThat(emptyStoreRefusal()).isEmpty();
     }
 
     @Test
-    void theOptionDoesNotCoverAServerThatIsStillToBeStopped() {
+    void storesEmptyDoesNotCoverAServerThatIsStillToBeStopped() {
         plan = PlannedScenario.of("refill", "2.10.27").plan();
         storesEmpty = true;
         String lastStop = LostSite.ids(plan).stream()
@@ -100,7 +100,7 @@ class ApprovalTest {
         pauseAfter = lastStop;
         assertThat(emptyStoreRefusal()).isEmpty();
 
-        LostSite.ids(plan).stream().filter(id -> id.startsWith("stop-")).forEach(this::done);
+        LostSite.ids(plan).stream().filter(id -> id.startsWith("stop-")).forEach(this::markDone);
         pauseAfter = null;
         assertThat(emptyStoreRefusal()).isEmpty();
     }
@@ -113,7 +113,7 @@ class ApprovalTest {
                 .findFirst()
                 .orElseThrow();
         ServerModel server = LostSite.RICH.backbone().reserves().get(0);
-        typed("empty\nno\n");
+        typeAtTerminal("empty\nno\n");
         var emptyStores = new EmptyStores(console, options(), plan, progress);
 
         assertThat(emptyStoreRefusal()).isEmpty();
@@ -123,18 +123,18 @@ class ApprovalTest {
 
     private Consent consent() throws ApplyFailure {
         return new Approval(console, options(), plan, ID, progress, "me")
-                .consent(new ManualDriver(plan, unused -> "", question -> false));
+                .obtainConsent(new ManualDriver(plan, unused -> "", question -> false));
     }
 
     private Optional<String> emptyStoreRefusal() {
         return new EmptyStores(console, options(), plan, progress).refusal(Action::needsEmptyStore);
     }
 
-    private void done(String step) {
+    private void markDone(String step) {
         progress.add(new Entry.Done(Instant.EPOCH, new StepId(step), 0, Entry.How.SEEN));
     }
 
-    private void typed(String answers) {
+    private void typeAtTerminal(String answers) {
         console = console(Terminal.of("out,err"), answers);
     }
 
@@ -171,7 +171,7 @@ class ApprovalTest {
                 Map.of(),
                 terminal,
                 Terminal.NONE,
-                Engines.lazy(),
+                LocalClusters.NONE,
                 new SimulatedCluster(LostSite.world("2.10.27")));
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Engines;
+import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
 import io.stretchc.cluster.status.World;
@@ -52,7 +52,7 @@ class BackupBeforeApplyTest {
                 Map.of(),
                 Terminal.NONE,
                 Terminal.NONE,
-                Engines.lazy(),
+                LocalClusters.NONE,
                 new SimulatedCluster(LostSite.world("2.10.27")));
 
         new BackupBeforeApply(console, Connection.NONE, World.TOPOLOGY)
@@ -63,7 +63,7 @@ class BackupBeforeApplyTest {
     }
 
     @Test
-    void aStreamWithoutALeaderDoesNot() {
+    void aStreamWithoutALeaderThatWasNotSavedDoesNotStopApply() {
         world.stream("foo").leader = null;
 
         assertThatCode(() -> BackupBeforeApply.requireStreamsWithLeader(FAILED, world.look(), "backups"))

@@ -5,12 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Engines;
+import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cli.Main;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.run.SimulatedCluster;
+import io.stretchc.recovery.simulate.Bare;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ByHand;
+import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.Step;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A change of the topology that was not compiled would reach no server, while every step is done. */
+/** A topology change that was not compiled would reach no server, although every step succeeds. */
 class CompiledFilesTest {
     private final PrintWriter nowhere = new PrintWriter(new StringWriter());
 
@@ -36,7 +43,7 @@ class CompiledFilesTest {
     private Path topology;
 
     @BeforeEach
-    void compiled() throws IOException {
+    void compileTopology() throws IOException {
         topology = work.resolve("stretch.yaml");
         Files.copy(Path.of("topologies/stretch.yaml"), topology);
         var in = new ByteArrayInputStream(new byte[0]);
@@ -46,35 +53,35 @@ class CompiledFilesTest {
     }
 
     @Test
-    void filesThatWereCompiledAreCurrentAlsoAfterAPlanChangedTheirTags() throws IOException {
+    void aCompiledFileStaysCurrentAfterAPlanChangedItsTags() throws IOException {
         assertThat(outdated()).isEmpty();
 
-        change("STRETCH/servers/us_1.conf", "server_tags: \\[.*]", "server_tags: [\"!jetstream\"]");
+        editFile("STRETCH/servers/us_1.conf", "server_tags: \\[.*]", "server_tags: [\"!jetstream\"]");
         assertThat(outdated()).isEmpty();
     }
 
     @Test
-    void aSettingThatWasNotCompiledIsFound() throws IOException {
-        change("stretch.yaml", "(?m)^defaults:", "defaults:\n  limits: { max_payload: 2MB }");
+    void anUncompiledSettingMakesTheServerFileOutdated() throws IOException {
+        editFile("stretch.yaml", "(?m)^defaults:", "defaults:\n  limits: { max_payload: 2MB }");
         assertThat(outdated()).hasValue(work.resolve("STRETCH/servers/us_1.conf"));
     }
 
     @Test
-    void aUserThatWasNotCompiledIsFound() throws IOException {
-        change("stretch.yaml", "user: [a-z0-9]+", "user: another");
+    void anUncompiledUserMakesTheAccountsFileOutdated() throws IOException {
+        editFile("stretch.yaml", "user: [a-z0-9]+", "user: another");
         assertThat(outdated()).hasValue(work.resolve("STRETCH/accounts.conf"));
     }
 
-    private void change(String file, String what, String to) throws IOException {
+    private void editFile(String file, String what, String to) throws IOException {
         String text = Files.readString(work.resolve(file));
         String changed = text.replaceFirst(what, to);
         assertThat(changed).isNotEqualTo(text);
         Files.writeString(work.resolve(file), changed);
     }
 
-    /** Nobody puts a file into a pod. */
+    /** Nobody copies a file into a pod. */
     @Test
-    void aPersonIsToldToUseHelmWhereItsValuesWereCompiled() throws IOException {
+    void aManualConfigurationStepSuggestsHelmIfHelmValuesWereCompiled() throws IOException {
         var options = new ApplyOptions(
                 "-",
                 null,
@@ -96,16 +103,21 @@ class CompiledFilesTest {
                 1,
                 1,
                 Connection.NONE);
-        var words = new ManualStepRenderer(
-                console(), options, Topologies.resolve(Topologies.STRETCH).backbone());
+        ClusterModel cluster = Topologies.resolve(Topologies.STRETCH).backbone();
+        var renderer = new ManualStepRenderer(console(), options, cluster);
+        ServerModel server = cluster.servers().get(0);
         String text =
                 "put OUT/STRETCH/servers/us_1.conf, where OUT is the output directory of `stretchc compile`, in the"
                         + " place of its configuration";
-        assertThat(words.apply(text)).startsWith("put " + work + "/STRETCH/servers/us_1.conf in the place");
+        Step configure = manualStep(new ConfigureServer(server.name(), server.tags(), /* restart= */ false), text);
+        Step withTemporaryTags =
+                manualStep(new ConfigureServer(server.name(), List.of("temporary"), /* restart= */ false), text);
+        assertThat(renderer.render(configure)).startsWith("put " + work + "/STRETCH/servers/us_1.conf in the place");
 
         Files.createDirectory(work.resolve("STRETCH/helm"));
 
-        assertThat(words.apply(text)).startsWith("for pods, `helm upgrade` with the values in `" + work);
+        assertThat(renderer.render(withTemporaryTags)).startsWith("put ");
+        assertThat(renderer.render(configure)).startsWith("for pods, `helm upgrade` with the values in `" + work);
     }
 
     private Optional<Path> outdated() {
@@ -120,7 +132,21 @@ class CompiledFilesTest {
                 new TreeMap<>(),
                 Terminal.NONE,
                 Terminal.NONE,
-                Engines.lazy(),
+                LocalClusters.NONE,
                 new SimulatedCluster(LostSite.world("2.10.27")));
+    }
+
+    private static Step manualStep(Action action, String instructions) {
+        Step step = Bare.steps(List.of(action)).get(0);
+        return new Step(
+                step.id(),
+                action,
+                step.before(),
+                step.after(),
+                step.within(),
+                step.risk(),
+                step.undo(),
+                new ByHand(instructions),
+                step.reason());
     }
 }

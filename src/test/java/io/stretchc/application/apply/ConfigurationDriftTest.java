@@ -46,6 +46,6 @@ class ConfigurationDriftTest {
         var unchanged = new ServerChange(SERVER, "STRETCH", ServerChange.Effect.NONE, List.of(), false, null);
         return new ConfigurationDrift(
                         cluster.look(), Map.of(SERVER, new LiveMatch(verdict, unchanged)), configuredEarlier)
-                .find(List.of(new ObservedConfiguration(SERVER, "old", List.of())));
+                .findChanges(List.of(new ObservedConfiguration(SERVER, "old", List.of())));
     }
 }

@@ -29,16 +29,16 @@ class ActionCallsTest {
 
     @ParameterizedTest
     @MethodSource("actions")
-    void isMadeUnlessThereIsNothingToCall(Action action) {
+    void everyActionHasACallUnlessItOnlyWaitsOrVerifies(Action action) {
         boolean nothing =
                 action.is(WAITS) || action.evidence() == Evidence.WORD || action.evidence() == Evidence.INVARIANTS;
 
-        Optional<Call> call = action.accept(requests());
+        Optional<Call> call = action.accept(actionCalls());
 
         assertThat(call.isEmpty()).isEqualTo(nothing);
     }
 
-    private static ActionCalls requests() {
+    private static ActionCalls actionCalls() {
         World world = World.healthy();
         var stream = new World.Stream("emea_1", "us_1", "us_2");
         stream.account = NAME;
@@ -47,8 +47,8 @@ class ActionCallsTest {
         var declared = new StreamSpec(
                 new StreamName(NAME), new AccountName(NAME), some.replicas(), some.placement(), some.config());
         return new ActionCalls(
-                none(Cluster.class),
-                none(Driver.class),
+                unused(Cluster.class),
+                unused(Driver.class),
                 new ServerVersion(2, 12, 15),
                 List.of(declared),
                 Map.of(),
@@ -57,8 +57,8 @@ class ActionCallsTest {
                 () -> {});
     }
 
-    /** Calls are only described here, and not made. */
-    private static <T> T none(Class<T> port) {
+    /** Returns a collaborator that fails on any use: this test creates calls, and does not make them. */
+    private static <T> T unused(Class<T> port) {
         return port.cast(
                 Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> {
                     throw new IllegalStateException(method.getName());

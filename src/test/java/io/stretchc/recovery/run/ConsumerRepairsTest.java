@@ -63,7 +63,7 @@ class ConsumerRepairsTest {
     }
 
     @Test
-    void theNextRunScalesAConsumerBack() throws QueryFault {
+    void theNextRunScalesBackAConsumerWhoseRescaleWasInterrupted() throws QueryFault {
         var account = new ScriptedAccount("{}", ScriptedAccount.ERROR);
         ConsumerRepairs first = startRun(account);
         first.rescale(FOO, CONSUMERS).making().make();

@@ -12,6 +12,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
@@ -26,14 +27,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The engine over the simulated cluster: order, journal, and when it must stop. */
+/** Runs the engine against the simulated cluster: step order, journaling, and the conditions that stop a run. */
 class EngineTest {
     private static final String REMOVAL = "$JS.API.SERVER.REMOVE {\"peer\":";
 
@@ -42,52 +42,53 @@ class EngineTest {
     void everyStepIsDoneInTheOrderOfThePlan(String version) throws Exception {
         var run = SimulatedRun.of("recover", version);
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(run.broken()).isEmpty();
-        assertThat(run.done())
+        assertThat(run.violations()).isEmpty();
+        assertThat(run.doneSteps())
                 .containsExactlyInAnyOrderElementsOf(LostSite.ids(run.scenario().plan()));
         assertThat(run.cluster().calls().stream().filter(c -> c.startsWith(REMOVAL + "\"us")))
                 .hasSize(version.equals("2.12.15") ? 0 : 3);
-        assertThat(last(run)).isInstanceOf(Entry.Finished.class);
+        assertThat(lastEntry(run)).isInstanceOf(Entry.Finished.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
-    void theJournalKnowsOfEachCallBeforeItIsMade(String version) throws Exception {
+    void everyCallIsJournaledBeforeItIsMade(String version) throws Exception {
         var run = SimulatedRun.of("recover", version);
-        run.cluster().beforeCall = () -> assertThat(last(run)).isInstanceOf(Entry.Call.class);
+        run.cluster().beforeCall = () -> assertThat(lastEntry(run)).isInstanceOf(Entry.Call.class);
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().calls()).isNotEmpty();
     }
 
-    private static Entry last(SimulatedRun run) {
+    private static Entry lastEntry(SimulatedRun run) {
         List<Entry> journal = run.cluster().journal;
         return journal.get(journal.size() - 1);
     }
 
     @Test
-    void aLostSiteThatAnswersStopsEverything() throws Exception {
+    void aReachableServerOfALostSiteStopsTheRun() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
-        run.until("remove-us_1");
-        run.cluster().turns("us_2", Node.State.UP);
+        run.runUntil("remove-us_1");
+        run.cluster().setServerState("us_2", Node.State.UP);
         int calls = run.cluster().calls().size();
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOfSatisfying(
-                        ApplyFailure.class, h -> assertThat(h.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
                 .hasMessageContaining("`us_2` of the site `us`, which was called lost, answers.")
                 .hasMessageContaining("stop these servers and run apply again");
         assertThat(run.cluster().calls()).hasSize(calls);
     }
 
-    /** An arbiter of 2.10.27 that came up while the others were busy may not hear them before it starts again. */
+    /** An arbiter of 2.10.27 that starts while the others are busy may not hear from them until it restarts. */
     @Test
-    void anArbiterThatBringsNoLeaderIsStartedOnceMore() throws Exception {
+    void anArbiterThatBringsNoMetaLeaderIsRestartedOnce() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
-        run.cluster().shows = seen -> run.cluster().calls().contains("restart emea_4")
+        run.cluster().snapshotFilter = seen -> run.cluster().calls().contains("restart emea_4")
                 ? seen
                 : new ClusterSnapshot(
                         seen.cluster(),
@@ -97,17 +98,17 @@ class EngineTest {
                         seen.streams(),
                         seen.gaps());
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(run.broken()).isEmpty();
+        assertThat(run.violations()).isEmpty();
         assertThat(run.cluster().calls()).containsOnlyOnce("restart emea_4");
     }
 
-    /** Somebody takes the removal of a server back: nothing that can be seen shows how long its name is refused. */
+    /** A removed server is added again. Nothing observable shows how long nats-server still rejects its name. */
     @Test
-    void theWaitForAServerWhoseNameMayBeRefusedHasItsReasonAndItsEnd() throws Exception {
+    void theWaitForAServerWhoseNameMayBeBlockedReportsWhenTheBlockEnds() throws Exception {
         var run = SimulatedRun.of("converge", "2.12.15");
-        run.cluster().shows = seen ->
+        run.cluster().snapshotFilter = seen ->
                 run.cluster().nanos() > Duration.ofMinutes(4).toNanos()
                         ? seen
                         : new ClusterSnapshot(
@@ -123,19 +124,19 @@ class EngineTest {
                                 seen.streams(),
                                 seen.gaps());
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(run.waited)
+        assertThat(run.waitMessages)
                 .anyMatch(w -> w.startsWith("`us_9` is a current member of the meta group; if it was removed before,"
                         + " nats-server refuses its name for five minutes, until 1970-01-01T00:05:"));
     }
 
     @Test
-    void aMemberThatOneLookDoesNotShowIsRemovedAllTheSame() throws Exception {
+    void aPeerThatOneSnapshotOmitsIsStillRemoved() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
         List<String> ids = LostSite.ids(run.scenario().plan());
-        run.until(ids.get(ids.indexOf("remove-us_1") - 1));
-        run.cluster().shows = seen -> new ClusterSnapshot(
+        run.runUntil(ids.get(ids.indexOf("remove-us_1") - 1));
+        run.cluster().snapshotFilter = seen -> new ClusterSnapshot(
                 seen.cluster(),
                 seen.domain(),
                 seen.servers(),
@@ -148,87 +149,95 @@ class EngineTest {
                 seen.streams(),
                 seen.gaps());
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().calls()).contains(REMOVAL + "\"us_1\"}");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.8", "2.15.1"})
-    void whatTheLossReportDoesNotNameIsNotGivenUp(String version) {
+    void aLostStreamMissingFromTheLossReportPreventsRemovals(String version) {
         var run = SimulatedRun.of("recover", version);
-        run.cluster().unlisted = List.of("orders", "usr3");
+        run.cluster().streamsWithoutReplica = List.of("orders", "usr3");
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOfSatisfying(
-                        ApplyFailure.class, h -> assertThat(h.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
                 .hasMessageContaining("APP/orders")
                 .hasMessageContaining("Make a new plan")
                 .hasMessageNotContaining("usr3");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
     }
 
-    /** A survivor that came back empty takes part in such a stream again once there is a leader. */
+    /** A server that came back empty rejoins such a stream as soon as there is a meta leader. */
     @Test
-    void aStreamOfWhichOnlyAnEmptyMemberAnswersIsNotGivenUp() {
+    void anUnreportedStreamWithOnlyAnEmptyReachablePeerPreventsRemovals() {
         var run = SimulatedRun.of("recover", "2.10.27");
         StreamState foo = run.cluster().look().streams().stream()
-                .filter(s -> s.name().equals("foo"))
+                .filter(snapshot -> snapshot.name().equals("foo"))
                 .findFirst()
                 .orElseThrow();
         var nothing = new StreamState.Now(null, List.of());
-        run.cluster().shows = s -> {
-            var streams = new ArrayList<>(s.streams());
+        run.cluster().snapshotFilter = snapshot -> {
+            var streams = new ArrayList<>(snapshot.streams());
             streams.add(new StreamState("APP", "orders", foo.config(), foo.members(), List.of(), nothing));
-            return new ClusterSnapshot(s.cluster(), s.domain(), s.servers(), s.meta(), streams, s.gaps());
+            return new ClusterSnapshot(
+                    snapshot.cluster(),
+                    snapshot.domain(),
+                    snapshot.servers(),
+                    snapshot.meta(),
+                    streams,
+                    snapshot.gaps());
         };
 
-        assertThatThrownBy(run::toTheEnd).hasMessageContaining("APP/orders").hasMessageContaining("Make a new plan");
+        assertThatThrownBy(run::runToEnd).hasMessageContaining("APP/orders").hasMessageContaining("Make a new plan");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
     }
 
     @Test
-    void anAccountThatCannotBeListedIsTriedForAWhileAndThenSaid() throws Exception {
+    void anAccountThatCannotBeListedIsRetriedAndThenNoted() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
-        run.cluster().unseen = List.of("account `acc9`: no way in.");
+        run.cluster().unlistableAccounts = List.of("account `acc9`: no way in.");
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(run.cluster().lists).isGreaterThan(3);
+        assertThat(run.cluster().listingCount).isGreaterThan(3);
         assertThat(run.cluster().journal)
                 .filteredOn(e -> e instanceof Entry.Note n && n.text().contains("`acc9`"))
                 .hasSize(1);
         assertThat(run.cluster().calls()).contains(REMOVAL + "\"us_1\"}");
     }
 
-    /** After a removal such a stream may be there again, empty, and tells nothing. */
+    /** After a removal, a lost stream may exist again without messages, so listing proves nothing. */
     @Test
-    void onceSomebodyIsRemovedNobodyLooksForStreamsAnyMore() throws Exception {
+    void lostStreamsAreNotListedAgainAfterTheFirstRemoval() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
-        run.until("remove-us_1");
-        run.cluster().unlisted = List.of("orders");
+        run.runUntil("remove-us_1");
+        run.cluster().streamsWithoutReplica = List.of("orders");
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(run.cluster().lists).isEqualTo(1);
+        assertThat(run.cluster().listingCount).isEqualTo(1);
     }
 
     @Test
-    void aSurvivorThatDiesIsWaitedForAndThenNamed() throws Exception {
+    void aSurvivingServerThatGoesDownStopsTheRunAndIsNamed() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
-        run.until("attest-us");
-        run.cluster().turns("emea_2", Node.State.DOWN);
+        run.runUntil("attest-us");
+        run.cluster().setServerState("emea_2", Node.State.DOWN);
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOfSatisfying(
-                        ApplyFailure.class, h -> assertThat(h.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
                 .hasMessageContaining("emea_2")
                 .hasMessageContaining("run apply again");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith("start"));
     }
 
     @Test
-    void aChangeEndsSoonWhenASiteIsLostInTheMiddle() {
+    void anUpgradeStopsWhenASiteIsLostPartWay() {
         var run = SimulatedRun.of("upgrade", "2.12.15");
         run.recorder = entry -> {
             run.cluster().record(entry);
@@ -236,28 +245,30 @@ class EngineTest {
                     && done.step()
                             .text()
                             .equals(LostSite.ids(run.scenario().plan()).get(2))) {
-                List.of("us_1", "us_2", "us_3").forEach(s -> run.cluster().turns(s, Node.State.DOWN));
+                List.of("us_1", "us_2", "us_3")
+                        .forEach(snapshot -> run.cluster().setServerState(snapshot, Node.State.DOWN));
             }
         };
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOfSatisfying(
-                        ApplyFailure.class, h -> assertThat(h.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
                 .hasMessageContaining("waits for `us_1`, `us_2`, which ran when the step began");
     }
 
     @Test
-    void aServerThatCannotBeStartedIsSaidWithItsReason() {
+    void aFailedStartStopsTheRunWithTheDriversReason() {
         var run = SimulatedRun.of("recover", "2.10.27");
         run.cluster().driverFault = "Port 4226 is taken.";
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("Step `start-emea_4` cannot be done: Port 4226 is taken.");
     }
 
     @Test
-    void aJournalThatTakesNoMoreEndsTheRunBeforeTheNextCall() {
+    void anUnwritableJournalEndsTheRunBeforeTheNextCall() {
         var run = SimulatedRun.of("recover", "2.10.27");
         run.recorder = entry -> {
             if (entry instanceof Entry.Call) {
@@ -266,26 +277,26 @@ class EngineTest {
             run.cluster().record(entry);
         };
 
-        assertThatThrownBy(run::toTheEnd).isInstanceOf(RecorderFault.class);
+        assertThatThrownBy(run::runToEnd).isInstanceOf(RecorderFault.class);
         assertThat(run.cluster().calls()).isEmpty();
     }
 
     @Test
-    void whatIsBrokenInTheEndIsWaitedForAndThenTold() throws Exception {
+    void anInvariantThatStaysViolatedIsReportedAtTheEnd() throws Exception {
         var run = SimulatedRun.of("recover", "2.15.1");
-        run.found = List.of("IV203 foo is behind");
+        run.reportedViolations = List.of("IV203 foo is behind");
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(run.broken()).containsExactly("IV203 foo is behind");
+        assertThat(run.violations()).containsExactly("IV203 foo is behind");
     }
 
     @Test
-    void copiesThatAreDeclinedAreNotMadeAndTheJournalSaysSo() throws Exception {
+    void declinedStoreCopiesAreSkippedAndJournaled() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
         run.copies = Consent.Copies.DECLINED;
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith("copy"));
         assertThat(run.cluster().journal)
@@ -299,62 +310,62 @@ class EngineTest {
     void aServerIsRestartedOnlyWhenOthersLeadItsStreams() throws Exception {
         var run = SimulatedRun.of("upgrade", "2.12.8");
         var leading = new TreeSet<ServerName>();
-        run.cluster().shows = seen -> {
+        run.cluster().snapshotFilter = seen -> {
             seen.streams().stream()
-                    .filter(s -> s.members().size() > 2)
-                    .flatMap(s -> Stream.ofNullable(s.now().leader()))
+                    .filter(snapshot -> snapshot.members().size() > 2)
+                    .flatMap(snapshot -> Stream.ofNullable(snapshot.now().leader()))
                     .filter(l -> !run.cluster().world().here().contains(l))
                     .forEach(leading::add);
             return seen;
         };
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(run.broken()).isEmpty();
+        assertThat(run.violations()).isEmpty();
         assertThat(leading).isEmpty();
         assertThat(run.cluster().journal)
                 .anyMatch(e -> e instanceof Entry.Call c && c.detail().startsWith("move the leaders of "));
     }
 
-    /** Of a server that is down for its restart it is not asked that it answers before it is started again. */
+    /** A server that is down because of its own restart need not be reachable for that step to resume. */
     @Test
     void aServerThatWasLeftDownByAKilledRestartIsStarted() throws Exception {
         var emea2 = new ServerName("emea_2");
-        var whole = SimulatedRun.of("readmit", "2.12.15");
-        whole.toTheEnd();
+        var uninterrupted = SimulatedRun.of("readmit", "2.12.15");
+        uninterrupted.runToEnd();
         int down = 0;
-        for (int point : whole.cluster().differentPoints()) {
-            var run = new SimulatedRun(whole.scenario());
-            run.cutAt(point);
+        for (int point : uninterrupted.cluster().distinctKillPoints()) {
+            var run = new SimulatedRun(uninterrupted.scenario());
+            run.killAt(point);
             down += run.cluster().world().here().contains(emea2) ? 0 : 1;
 
-            run.toTheEnd();
+            run.runToEnd();
 
             assertThat(run.cluster().world().here()).contains(emea2);
         }
         assertThat(down).isEqualTo(1);
     }
 
-    /** A run that was killed before it could tell says no more than that the last step is done. */
+    /** A run that was killed before its last entry leaves a journal that has no violations. */
     @Test
-    void whatIsBrokenIsLookedForAgainByTheRunThatTellsIt() throws Exception {
+    void aResumedRunRepeatsTheFinalVerification() throws Exception {
         var run = SimulatedRun.of("recover", "2.15.1");
-        run.found = List.of("IV203 foo is behind");
-        run.toTheEnd();
-        run.cluster().journal.remove(last(run));
+        run.reportedViolations = List.of("IV203 foo is behind");
+        run.runToEnd();
+        run.cluster().journal.remove(lastEntry(run));
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(run.broken()).containsExactly("IV203 foo is behind");
+        assertThat(run.violations()).containsExactly("IV203 foo is behind");
     }
 
-    /** Stand-ins bring a stream back that nobody holds, without its messages; a site that returns brings them. */
+    /** Stand-ins bring a lost stream back without its messages; a returning site brings them along. */
     @ParameterizedTest
     @CsvSource({"recover, 2.12.15, 1", "return, 2.10.27, 0", "return, 2.15.1, 0"})
-    void onlyWhatCameBackEmptyIsCalledSo(String word, String version, int notes) throws Exception {
-        var run = SimulatedRun.of(word, version);
+    void onlyStreamsThatCameBackEmptyAreNotedAsEmpty(String scenario, String version, int notes) throws Exception {
+        var run = SimulatedRun.of(scenario, version);
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().journal)
                 .filteredOn(e -> e instanceof Entry.Note n && n.text().contains("usr3`"))
@@ -363,10 +374,10 @@ class EngineTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void noMoreStreamsMoveAtATimeThanWasSaid(int moves) throws Exception {
+    void concurrentStreamMovesStayWithinTheLimit(int moves) throws Exception {
         SimulatedRun run = withTenStreamsToMove(moves);
 
-        run.toTheEnd();
+        run.runToEnd();
 
         int open = 0;
         int most = 0;
@@ -384,14 +395,16 @@ class EngineTest {
     }
 
     @Test
-    void stepsThatAreDoneTogetherAreToldInTheOrderOfThePlan() throws Exception {
+    void parallelStepsAreReportedInPlanOrder() throws Exception {
         SimulatedRun run = withTenStreamsToMove(3);
         List<String> plan = LostSite.ids(run.scenario().plan());
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(run.done()).isNotEqualTo(plan);
-        assertThat(run.said.stream().filter(s -> s.startsWith("[")).map(s -> s.replaceAll("^\\S+ |:.*", "")))
+        assertThat(run.doneSteps()).isNotEqualTo(plan);
+        assertThat(run.printedLines.stream()
+                        .filter(snapshot -> snapshot.startsWith("["))
+                        .map(snapshot -> snapshot.replaceAll("^\\S+ |:.*", "")))
                 .isEqualTo(plan);
     }
 
@@ -412,9 +425,9 @@ class EngineTest {
         return run;
     }
 
-    /** Ctrl-Z or a machine that slept: meanwhile somebody else may have gone on with another plan. */
+    /** After Ctrl-Z or a machine's sleep, somebody else may have started another plan. */
     @Test
-    void aRunThatWasSuspendedLeavesTheClusterToAnother() throws Exception {
+    void aSuspendedRunStopsIfAnotherRunHasTakenTheLock() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
         run.cluster().suspendedBefore = "remove-us_1";
         run.recorder = entry -> {
@@ -424,9 +437,10 @@ class EngineTest {
             run.cluster().record(entry);
         };
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOfSatisfying(
-                        ApplyFailure.class, h -> assertThat(h.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
                 .hasMessageContaining("was suspended for 10 s")
                 .hasMessageContaining("run 577b8058 of ann");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
@@ -442,41 +456,39 @@ class EngineTest {
             run.cluster().record(entry);
         };
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOfSatisfying(
                         ApplyFailure.class,
                         failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
                 .hasMessageContaining("run 577b8058 of ann");
-        assertThat(run.done()).last().isEqualTo("remove-us_1");
+        assertThat(run.doneSteps()).last().isEqualTo("remove-us_1");
     }
 
-    /** The rest of the plan goes on, and nothing waits for what the plan wanted of the stream. */
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1"})
-    void whatIsDeletedByOthersIsNotWaitedFor(String version) throws Exception {
+    void stepsOfAStreamThatSomebodyDeletedAreSkipped(String version) throws Exception {
         var run = SimulatedRun.of("recover", version);
-        run.until("await-leader");
-        run.cluster().isDeleted(new StreamId("APP", "foo"));
+        run.runUntil("await-leader");
+        run.cluster().deleteExternally(new StreamId("APP", "foo"));
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().journal)
                 .filteredOn(e -> e instanceof Entry.Done d && d.how() == Entry.How.DELETED)
                 .isNotEmpty()
                 .allMatch(e -> ((Entry.Done) e).step().text().contains("APP-foo"));
-        assertThat(run.done()).contains("remove-us_1", "remove-us_2", "remove-us_3");
+        assertThat(run.doneSteps()).contains("remove-us_1", "remove-us_2", "remove-us_3");
         assertThat(Progress.of(run.cluster().journal).finished().orElseThrow().millis())
                 .isLessThan(60_000);
     }
 
-    /** A step that only waits asks too. */
     @Test
-    void aStepThatAwaitsADeletedStreamEnds() throws Exception {
+    void aWaitForADeletedStreamIsSkipped() throws Exception {
         var run = SimulatedRun.of("readmit", "2.10.27");
-        run.until("await-members");
-        run.cluster().isDeleted(new StreamId("APP", "foo"));
+        run.runUntil("await-members");
+        run.cluster().deleteExternally(new StreamId("APP", "foo"));
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().journal)
                 .filteredOn(e -> e instanceof Entry.Done d && d.how() == Entry.How.DELETED)
@@ -484,15 +496,15 @@ class EngineTest {
                 .contains("await-APP-foo");
     }
 
-    /** Moving a leader has no condition before it, and makes no call without one. */
+    /** A leader move has no precondition, and makes no call for a stream without a leader. */
     @Test
     void theLeaderOfADeletedStreamIsNotWaitedFor() throws Exception {
         var run = SimulatedRun.of("return", "2.10.27");
         List<String> ids = LostSite.ids(run.scenario().plan());
-        run.until(ids.get(ids.indexOf("lead-APP-foo") - 1));
-        run.cluster().isDeleted(new StreamId("APP", "foo"));
+        run.runUntil(ids.get(ids.indexOf("lead-APP-foo") - 1));
+        run.cluster().deleteExternally(new StreamId("APP", "foo"));
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().journal)
                 .filteredOn(e -> e instanceof Entry.Done d && d.how() == Entry.How.DELETED)
@@ -500,313 +512,289 @@ class EngineTest {
                 .containsExactly("lead-APP-foo");
     }
 
-    /** Only a restarted server that leads admits removed names, and an election can take the lead from it. */
+    /** Only a restarted meta leader admits removed names, and an election can replace it. */
     @Test
-    void theLeadIsMovedAgainWhereAStepNeedsIt() throws Exception {
+    void anUndoneLeaderMoveIsRepeatedWhenAStepNeedsIt() throws Exception {
         var run = SimulatedRun.of("readmit", "2.10.27");
-        run.until("lead-meta-emea_2");
+        run.runUntil("lead-meta-emea_2");
         run.cluster().elects("emea_3");
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().journal)
-                .anyMatch(e -> e instanceof Entry.Note n && n.text().startsWith("an election has undone"));
+                .anyMatch(e -> e instanceof Entry.RepairCall call && call.repair() == RepairKind.REPEAT_LEADER_MOVE);
         assertThat(Progress.of(run.cluster().journal).finished().orElseThrow().millis())
                 .isLessThan(60_000);
     }
 
-    /** Seen on 2.15.1: an election took the lead of a stream out of its preferred site before the last step. */
+    /** Seen on 2.15.1: an election moved a stream's leader out of its preferred site before the last step. */
     @Test
-    void aStreamIsLedFromItsPreferredSiteAtTheEnd() throws Exception {
+    void anUndoneStreamLeaderMoveIsRepeatedBeforeThePlanEnds() throws Exception {
         var run = SimulatedRun.of("return", "2.15.1");
-        run.until("lead-meta");
+        run.runUntil("lead-meta");
         var foo = new StreamId("APP", "foo");
         var home = run.cluster().leader(foo);
         run.cluster().elects(foo);
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().leader(foo)).isEqualTo(home);
     }
 
     @Test
-    void aServerThatOthersReplacedEndsTheWaitAtOnce() throws Exception {
+    void aRequiredServerThatSomebodyRemovedStopsTheRunEarly() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
-        run.until("remove-us_3");
-        run.cluster().isReplaced("emea_2");
-        long begun = run.cluster().nanos();
+        run.runUntil("remove-us_3");
+        run.cluster().removeExternally("emea_2");
+        long startNanos = run.cluster().nanos();
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOfSatisfying(
-                        ApplyFailure.class, h -> assertThat(h.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
                 .hasMessageContaining("`emea_2`")
                 .hasMessageContaining("Make a new plan");
-        assertThat(Duration.ofNanos(run.cluster().nanos() - begun)).isLessThan(Duration.ofSeconds(10));
+        assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isLessThan(Duration.ofSeconds(10));
     }
 
-    /** An empty member led while the holder stalled: the holder is never current, and its messages are lost if it is wiped. */
+    /** An empty peer won an election while the peer with the messages stalled. That peer never becomes current. */
     @Test
-    void aLeaderThatLacksMessagesEndsTheWaitAndTheWayOutIsNamed() throws Exception {
+    void aLeaderBehindItsReplicaStopsTheRunWithARemedy() throws Exception {
         var run = SimulatedRun.of("recover", "2.12.15");
-        run.until("await-leader");
-        run.cluster().shows = s -> withFoo(s, EngineTest::ledByAnEmptyCopy);
-        long begun = run.cluster().nanos();
+        run.runUntil("await-leader");
+        run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, EngineTest::ledByAnEmptyReplica);
+        long startNanos = run.cluster().nanos();
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOfSatisfying(
-                        ApplyFailure.class, h -> assertThat(h.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
                 .hasMessageContaining("lacks messages that `emea_1` has")
                 .hasMessageContaining("`stretchc plan refill`");
-        assertThat(Duration.ofNanos(run.cluster().nanos() - begun)).isLessThan(Duration.ofSeconds(40));
+        assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isLessThan(Duration.ofSeconds(40));
     }
 
-    /** Seen on 2.10.27 under load: its answers did not reach the meta leader. */
+    /** Seen on 2.10.27 under load: the server's responses did not reach the meta leader. */
     @Test
-    void aServerThatDoesNotJoinIsStartedOnceMore() throws Exception {
+    void aServerThatDoesNotJoinTheMetaGroupIsRestarted() throws Exception {
         var run = SimulatedRun.of("readmit", "2.10.27");
-        run.until("lead-meta-emea_2");
+        run.runUntil("lead-meta-emea_2");
         var id = new ServerName("us_1").peerId();
-        run.cluster().shows = s -> restarted(run, "us_1")
-                ? s
+        run.cluster().snapshotFilter = snapshot -> hasRestarted(run, "us_1")
+                ? snapshot
                 : new ClusterSnapshot(
-                        s.cluster(),
-                        s.domain(),
-                        s.servers(),
+                        snapshot.cluster(),
+                        snapshot.domain(),
+                        snapshot.servers(),
                         new MetaGroup(
-                                s.meta().size(),
-                                s.meta().members().stream()
+                                snapshot.meta().size(),
+                                snapshot.meta().members().stream()
                                         .filter(m -> !m.peer().equals(id))
                                         .toList(),
-                                s.meta().now()),
-                        s.streams(),
-                        s.gaps());
+                                snapshot.meta().now()),
+                        snapshot.streams(),
+                        snapshot.gaps());
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(restarted(run, "us_1")).isTrue();
+        assertThat(hasRestarted(run, "us_1")).isTrue();
         assertThat(Progress.of(run.cluster().journal).finished().orElseThrow().millis())
                 .isLessThan(100_000);
     }
 
     /** Seen after an upgrade to 2.15.3, beside servers of 2.14.10. */
     @Test
-    void aStreamWhoseReplicaGetsNothingMoreIsLedByAnotherServer() throws Exception {
+    void aStreamWithAStalledReplicaGetsAnotherLeader() throws Exception {
         var run = SimulatedRun.of("upgrade", "2.14.10");
         Step first = run.scenario().plan().steps().stream()
-                .filter(s -> s.action().restarts() != null)
+                .filter(snapshot -> snapshot.action().restarts() != null)
                 .findFirst()
                 .orElseThrow();
-        run.until(first.id().text());
+        run.runUntil(first.id().text());
         ServerName upgraded = Objects.requireNonNull(first.action().restarts());
-        run.cluster().shows = s -> led(run) ? s : asleep(s, upgraded);
+        run.cluster().snapshotFilter = snapshot ->
+                hasRepair(run, RepairKind.REPLACE_STALLED_LEADER) ? snapshot : withStalledReplicas(snapshot, upgraded);
 
-        run.toTheEnd();
+        run.runToEnd();
 
-        assertThat(led(run)).isTrue();
+        assertThat(hasRepair(run, RepairKind.REPLACE_STALLED_LEADER)).isTrue();
     }
 
-    private static boolean led(SimulatedRun run) {
+    private static boolean hasRepair(SimulatedRun run, RepairKind kind) {
         return run.cluster().journal.stream()
-                .anyMatch(e -> e instanceof Entry.Note n && n.text().contains("another server leads the stream"));
+                .anyMatch(entry -> entry instanceof Entry.RepairCall call && call.repair() == kind);
     }
 
-    private static ClusterSnapshot asleep(ClusterSnapshot s, ServerName server) {
-        List<StreamState> streams = s.streams().stream()
-                .map(st -> new StreamState(
-                        st.account(),
-                        st.name(),
-                        st.config(),
-                        st.members().stream()
+    private static ClusterSnapshot withStalledReplicas(ClusterSnapshot snapshot, ServerName server) {
+        List<StreamState> streams = snapshot.streams().stream()
+                .map(stream -> new StreamState(
+                        stream.account(),
+                        stream.name(),
+                        stream.config(),
+                        stream.members().stream()
                                 .map(m -> m.is(server) ? m.keepingUp(false) : m)
                                 .toList(),
-                        st.consumers(),
-                        st.now()))
+                        stream.consumers(),
+                        stream.now()))
                 .toList();
-        return new ClusterSnapshot(s.cluster(), s.domain(), s.servers(), s.meta(), streams, s.gaps());
+        return new ClusterSnapshot(
+                snapshot.cluster(), snapshot.domain(), snapshot.servers(), snapshot.meta(), streams, snapshot.gaps());
     }
 
-    private static boolean restarted(SimulatedRun run, String server) {
-        return run.cluster().journal.stream()
-                .anyMatch(e -> e instanceof Entry.RepairCall c && c.detail().startsWith("restart `" + server + "`"));
+    private static boolean hasRestarted(SimulatedRun run, String server) {
+        return hasRepair(run, RepairKind.RESTART_SERVER)
+                && run.cluster().calls().contains("restart " + server);
     }
 
-    /** Its disk was replaced after the plan was made. Nobody can elect a leader for the stream, so nothing refills it. */
+    /** The server's disk was replaced after planning. The stream cannot elect a leader, so nothing refills it. */
     @Test
-    void aCopyThatIsGoneEndsTheWait() throws Exception {
+    void aRequiredReplicaThatLostItsMessagesStopsTheRunEarly() throws Exception {
         var run = SimulatedRun.of("recover", "2.15.1");
-        run.until("remove-us_3");
-        run.cluster().shows = s -> withFoo(s, EngineTest::empty);
-        long begun = run.cluster().nanos();
+        run.runUntil("remove-us_3");
+        run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, EngineTest::withEmptyReplicas);
+        long startNanos = run.cluster().nanos();
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOfSatisfying(
-                        ApplyFailure.class, h -> assertThat(h.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
                 .hasMessageContaining("holds the stream `foo`")
                 .hasMessageContaining("Make a new plan");
-        assertThat(Duration.ofNanos(run.cluster().nanos() - begun)).isLessThan(Duration.ofSeconds(40));
-    }
-
-    /** A stream of any size may take as long as it takes. */
-    @Test
-    void replicasThatStillGetMessagesAreWaitedFor() throws Exception {
-        var run = SimulatedRun.of("recover", "2.15.1");
-        run.until("move-APP-foo");
-        long begun = run.cluster().nanos();
-        run.cluster().shows = s -> withFoo(s, st -> copied(st, (run.cluster().nanos() - begun) / 1_000_000_000, 600));
-
-        run.toTheEnd();
-
-        assertThat(Duration.ofNanos(run.cluster().nanos() - begun)).isGreaterThan(Duration.ofMinutes(10));
+        assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isLessThan(Duration.ofSeconds(40));
     }
 
     @Test
-    void replicasThatGetNothingMoreEndTheWaitThoughClientsWrite() throws Exception {
+    void replicasThatMakeProgressAreAwaitedBeyondTheTimeout() throws Exception {
         var run = SimulatedRun.of("recover", "2.15.1");
-        run.until("move-APP-foo");
-        long begun = run.cluster().nanos();
-        run.cluster().shows = s -> withFoo(s, st -> {
-            long seconds = (run.cluster().nanos() - begun) / 1_000_000_000;
-            return copied(st, Math.min(100, seconds), 600 + seconds);
+        run.runUntil("move-APP-foo");
+        long startNanos = run.cluster().nanos();
+        run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(
+                snapshot,
+                stream -> partlyReplicated(stream, (run.cluster().nanos() - startNanos) / 1_000_000_000, 600));
+
+        run.runToEnd();
+
+        assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isGreaterThan(Duration.ofMinutes(10));
+    }
+
+    @Test
+    void stalledReplicasTimeOutAlthoughClientsWrite() throws Exception {
+        var run = SimulatedRun.of("recover", "2.15.1");
+        run.runUntil("move-APP-foo");
+        long startNanos = run.cluster().nanos();
+        run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, stream -> {
+            long seconds = (run.cluster().nanos() - startNanos) / 1_000_000_000;
+            return partlyReplicated(stream, Math.min(100, seconds), 600 + seconds);
         });
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("Step `await-APP-foo` was not done");
-        assertThat(Duration.ofNanos(run.cluster().nanos() - begun)).isLessThan(Duration.ofSeconds(200));
+        assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isLessThan(Duration.ofSeconds(200));
     }
 
-    /** nats-server 2.15 keeps former members while the leader calls the new ones behind, as it does across a link. */
+    /** nats-server 2.15 keeps the old peers while the leader reports the new ones as behind, as it does over a WAN. */
     @Test
-    void aMemberThatIsCalledBehindLeadsWhenFormerMembersStay() throws Exception {
+    void aNewPeerBecomesLeaderWhenAMoveKeepsItsOldPeers() throws Exception {
         var run = SimulatedRun.of("recover", "2.15.1");
-        run.until("move-APP-foo");
+        run.runUntil("move-APP-foo");
         var leaders = new TreeSet<ServerName>();
-        run.cluster().shows = s -> withFoo(s, st -> {
-            Optional.ofNullable(st.now().leader()).ifPresent(leaders::add);
-            return leaders.size() == 1 ? crowded(st) : st;
+        run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, stream -> {
+            Optional.ofNullable(stream.now().leader()).ifPresent(leaders::add);
+            return leaders.size() == 1 ? StuckClusters.withOldPeer(stream, /* oldPeerKeepsUp= */ true) : stream;
         });
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(leaders).hasSize(2);
     }
 
-    /** Former members also stay while a new one gets its messages; a large stream takes its time. */
+    /** The old peers also stay while a new one catches up, which takes long for a large stream. */
     @Test
-    void theLeaderStaysWhileAMemberStillGetsItsMessages() throws Exception {
+    void theLeaderStaysWhileAPeerIsStillCatchingUp() throws Exception {
         var run = SimulatedRun.of("recover", "2.15.1");
-        run.until("move-APP-foo");
+        run.runUntil("move-APP-foo");
         var leaders = new TreeSet<ServerName>();
-        long begun = run.cluster().nanos();
-        run.cluster().shows = s -> withFoo(s, st -> {
-            Optional.ofNullable(st.now().leader()).ifPresent(leaders::add);
-            return run.cluster().nanos() - begun < 20_000_000_000L ? crowded(st, false) : st;
+        long startNanos = run.cluster().nanos();
+        run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, stream -> {
+            Optional.ofNullable(stream.now().leader()).ifPresent(leaders::add);
+            return run.cluster().nanos() - startNanos < 20_000_000_000L
+                    ? StuckClusters.withOldPeer(stream, /* oldPeerKeepsUp= */ false)
+                    : stream;
         });
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(leaders).hasSize(1);
     }
 
-    private static StreamState crowded(StreamState s) {
-        return crowded(s, true);
-    }
-
-    /**
-     * The stream with one member too many, while its leader calls the others behind.
-     *
-     * @param all whether all of them keep up; otherwise the last one does not
-     */
-    private static StreamState crowded(StreamState s, boolean all) {
-        var members = new ArrayList<Member>();
-        s.members()
-                .forEach(m -> members.add(
-                        s.now().leader() == null || m.is(s.now().leader())
-                                ? m
-                                : new Member(
-                                        m.name(), m.peer(), new Member.Now(false, false, 3, Duration.ZERO, true))));
-        members.add(new Member(null, "former", new Member.Now(all, false, 0, Duration.ZERO)));
-        return new StreamState(s.account(), s.name(), s.config(), members, s.consumers(), s.now());
-    }
-
-    /** The stream while its leader has some messages and the others only the first of them. */
-    private static StreamState copied(StreamState s, long have, long of) {
-        ServerName leader = s.now().leader();
-        if (leader == null || have >= of) {
-            return s;
+    /** Returns the stream with followers that have only the first messages of its leader. */
+    private static StreamState partlyReplicated(StreamState snapshot, long replicated, long total) {
+        ServerName leader = snapshot.now().leader();
+        if (leader == null || replicated >= total) {
+            return snapshot;
         }
         return new StreamState(
-                s.account(),
-                s.name(),
-                s.config(),
-                s.members().stream()
+                snapshot.account(),
+                snapshot.name(),
+                snapshot.config(),
+                snapshot.members().stream()
                         .map(m -> new Member(
-                                m.name(), m.peer(), new Member.Now(m.is(leader), false, of - have, Duration.ZERO)))
+                                m.name(),
+                                m.peer(),
+                                new Member.Now(m.is(leader), false, total - replicated, Duration.ZERO)))
                         .toList(),
-                s.consumers(),
+                snapshot.consumers(),
                 new StreamState.Now(
                         leader,
-                        s.members().stream()
+                        snapshot.members().stream()
                                 .map(m -> Objects.requireNonNull(m.name()))
-                                .map(n -> new StreamState.Copy(n, 1, 1, 1, n.equals(leader) ? of : have))
+                                .map(n -> new StreamState.Copy(n, 1, 1, 1, n.equals(leader) ? total : replicated))
                                 .toList()));
     }
 
-    /** The same snapshot with another state of the stream {@code foo}. */
-    private static ClusterSnapshot withFoo(ClusterSnapshot s, UnaryOperator<StreamState> other) {
-        return new ClusterSnapshot(
-                s.cluster(),
-                s.domain(),
-                s.servers(),
-                s.meta(),
-                s.streams().stream()
-                        .map(stream -> stream.name().equals("foo") ? other.apply(stream) : stream)
-                        .toList(),
-                s.gaps());
-    }
-
-    private static StreamState empty(StreamState s) {
+    private static StreamState withEmptyReplicas(StreamState snapshot) {
         return new StreamState(
-                s.account(),
-                s.name(),
-                s.config(),
-                s.members(),
-                s.consumers(),
+                snapshot.account(),
+                snapshot.name(),
+                snapshot.config(),
+                snapshot.members(),
+                snapshot.consumers(),
                 new StreamState.Now(
                         null,
-                        s.now().copies().stream()
+                        snapshot.now().copies().stream()
                                 .map(c -> new StreamState.Copy(c.server(), 0, 0, 0, 0))
                                 .toList()));
     }
 
-    private static StreamState ledByAnEmptyCopy(StreamState s) {
-        List<StreamState.Copy> copies = s.members().stream()
+    private static StreamState ledByAnEmptyReplica(StreamState snapshot) {
+        List<StreamState.Copy> copies = snapshot.members().stream()
                 .map(m -> m.is(new ServerName("emea_1")) ? 5L : 0L)
                 .map(last -> new StreamState.Copy(new ServerName(last == 5 ? "emea_1" : "us_1"), last, 10, 1, last))
                 .distinct()
                 .toList();
-        var members = s.members().stream()
+        var members = snapshot.members().stream()
                 .map(m -> new Member(
                         m.name(), m.peer(), new Member.Now(!m.is(new ServerName("emea_1")), false, 0, Duration.ZERO)))
                 .toList();
         return new StreamState(
-                s.account(),
-                s.name(),
-                s.config(),
+                snapshot.account(),
+                snapshot.name(),
+                snapshot.config(),
                 members,
-                s.consumers(),
+                snapshot.consumers(),
                 new StreamState.Now(new ServerName("us_1"), copies));
     }
 
-    /** The site came back, all its servers were taken back as members, and it is away again. */
+    /** The lost site returned, its servers rejoined the meta group, and it went down again. */
     @Test
-    void withoutAMajorityForTheSecondRemovalANewPlanIsAskedFor() throws Exception {
+    void aRejoinedServerThatCannotBeRemovedForLackOfQuorumRequiresANewPlan() throws Exception {
         var run = SimulatedRun.of("recover", "2.11.17");
-        run.until("remove-us_3");
-        run.cluster().takesBack("us_1", "us_2", "us_3");
-        run.cluster().turns("emea_4", Node.State.DOWN);
+        run.runUntil("remove-us_3");
+        run.cluster().rejoin("us_1", "us_2", "us_3");
+        run.cluster().setServerState("emea_4", Node.State.DOWN);
 
-        assertThatThrownBy(run::toTheEnd)
+        assertThatThrownBy(run::runToEnd)
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("`us_1` was removed by this plan, but is a member of the meta group again.")
                 .hasMessageContaining("Make a new plan");

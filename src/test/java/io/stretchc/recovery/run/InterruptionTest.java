@@ -21,19 +21,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every plan on every kind of release, carried out by the engine over the simulated world: cut off at every point, right
- * away or minutes later applied again with the same journal, it comes to the end that it has without interruption.
+ * Runs every plan on every kind of nats-server version against the simulated cluster. A run that is killed at any point
+ * and resumed with its journal, at once or minutes later, must reach the same end as an uninterrupted one.
  */
 class InterruptionTest {
     private static final List<String> VERSIONS =
             List.of("2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.10", "2.15.3");
 
-    /** At once, and when a rescue has run out. */
-    private static final List<Duration> LATER = List.of(Duration.ZERO, Duration.ofMinutes(10));
+    /** At once, and after a rescue has expired. */
+    private static final List<Duration> RESUME_DELAYS = List.of(Duration.ZERO, Duration.ofMinutes(10));
 
     private static final int SAMPLES = 6;
 
-    /** Nothing can bridge a loss where stand-ins are the only means, and nothing is newer than the newest release. */
+    /** Omits temporary failovers on versions that need stand-ins, and the upgrade from the newest version. */
     static Stream<Arguments> plans() {
         return PlannedScenario.WORDS.stream()
                 .flatMap(w -> VERSIONS.stream()
@@ -50,40 +50,43 @@ class InterruptionTest {
 
     @ParameterizedTest
     @MethodSource("plans")
-    void cutOffAnywhereItComesToTheSameEnd(String word, String version) throws Exception {
-        var whole = SimulatedRun.of(word, version);
-        whole.toTheEnd();
+    void aPlanKilledAtAnyPointResumesToTheSameEnd(String scenario, String version) throws Exception {
+        var uninterrupted = SimulatedRun.of(scenario, version);
+        uninterrupted.runToEnd();
 
-        List<Integer> points = whole.cluster().differentPoints();
+        List<Integer> points = uninterrupted.cluster().distinctKillPoints();
         for (int i = 0; i < points.size(); i++) {
-            cutAndEnded(whole, List.of(points.get(i)), LATER.get(i % LATER.size()));
+            assertResumesAfterKills(uninterrupted, List.of(points.get(i)), RESUME_DELAYS.get(i % RESUME_DELAYS.size()));
         }
     }
 
     @ParameterizedTest
     @MethodSource("plansOfEachTechnique")
-    void aPlanResumesFromTheObservedStateWhenItsJournalIsLost(String word, String version) throws Exception {
-        var whole = SimulatedRun.of(word, version);
-        whole.toTheEnd();
+    void aPlanResumesFromTheObservedStateWhenItsJournalIsLost(String scenario, String version) throws Exception {
+        var uninterrupted = SimulatedRun.of(scenario, version);
+        uninterrupted.runToEnd();
 
-        for (int point : whole.cluster().differentPoints()) {
-            var run = new SimulatedRun(whole.scenario());
-            run.cutAt(point);
+        for (int point : uninterrupted.cluster().distinctKillPoints()) {
+            var run = new SimulatedRun(uninterrupted.scenario());
+            run.killAt(point);
             boolean midRestore = run.isSendingBackup();
             run.loseJournal();
 
             if (midRestore) {
                 assertEndsOrKeepsPartialStream(run);
             } else if (run.hasWorkLeft()) {
-                assertSameEnd(whole, run, "journal lost at " + point + ", reconstructed as " + run.cluster().journal);
+                assertSameEnd(
+                        uninterrupted, run, "journal lost at " + point + ", reconstructed as " + run.cluster().journal);
             }
         }
     }
 
-    /** Only the journal proves that the messages of a partly restored stream came from the backup, and may be deleted. */
+    /**
+     * Only the journal proves that the messages of a partly restored stream came from the backup, and may be deleted.
+     */
     private static void assertEndsOrKeepsPartialStream(SimulatedRun run) throws Exception {
         try {
-            run.toTheEnd();
+            run.runToEnd();
         } catch (ApplyFailure e) {
             assertThat(e.kind()).isEqualTo(ApplyFailure.Kind.STOPPED);
         }
@@ -92,8 +95,8 @@ class InterruptionTest {
 
     @ParameterizedTest
     @MethodSource("plans")
-    void noProgressIsObservedBeforeTheFirstRun(String word, String version) throws Exception {
-        var run = SimulatedRun.of(word, version);
+    void noProgressIsObservedBeforeTheFirstRun(String scenario, String version) throws Exception {
+        var run = SimulatedRun.of(scenario, version);
 
         run.loseJournal();
 
@@ -102,122 +105,132 @@ class InterruptionTest {
 
     @ParameterizedTest
     @MethodSource("plans")
-    void cutOffTwiceItDoesSoToo(String word, String version) throws Exception {
-        var whole = SimulatedRun.of(word, version);
-        whole.toTheEnd();
+    void aPlanKilledTwiceAtRandomPointsResumesToTheSameEnd(String scenario, String version) throws Exception {
+        var uninterrupted = SimulatedRun.of(scenario, version);
+        uninterrupted.runToEnd();
         var random = new Random(1);
 
         for (int i = 0; i < SAMPLES; i++) {
             List<Integer> points = List.of(
-                    random.nextInt(whole.cluster().points()),
-                    random.nextInt(whole.cluster().points()));
-            cutAndEnded(whole, points, LATER.get(i % LATER.size()));
+                    random.nextInt(uninterrupted.cluster().points()),
+                    random.nextInt(uninterrupted.cluster().points()));
+            assertResumesAfterKills(uninterrupted, points, RESUME_DELAYS.get(i % RESUME_DELAYS.size()));
         }
     }
 
     @Tag("exhaustive")
     @ParameterizedTest
     @MethodSource("plans")
-    void cutOffTwiceAtAnyTwoPointsItDoesSoToo(String word, String version) throws Exception {
-        var whole = SimulatedRun.of(word, version);
-        whole.toTheEnd();
+    void aPlanKilledAtAnyTwoPointsResumesToTheSameEnd(String scenario, String version) throws Exception {
+        var uninterrupted = SimulatedRun.of(scenario, version);
+        uninterrupted.runToEnd();
 
-        for (int first : whole.cluster().differentPoints()) {
-            for (Duration later : LATER) {
-                SimulatedRun run = cut(whole, List.of(first), later);
-                assertSameEnd(whole, run, "cut off at " + first);
-                for (int second : run.cluster().differentPoints()) {
-                    cutAndEnded(whole, List.of(first, second), later);
+        for (int first : uninterrupted.cluster().distinctKillPoints()) {
+            for (Duration resumeDelay : RESUME_DELAYS) {
+                SimulatedRun run = killAt(uninterrupted, List.of(first), resumeDelay);
+                assertSameEnd(uninterrupted, run, "cut off at " + first);
+                for (int second : run.cluster().distinctKillPoints()) {
+                    assertResumesAfterKills(uninterrupted, List.of(first, second), resumeDelay);
                 }
             }
         }
     }
 
-    /** Each request the first time, or each reply: a call is made again when nothing came of it. */
+    /** The first attempt of every request is lost, or its reply is. */
     @ParameterizedTest
     @MethodSource("plans")
-    void whatIsLostOnTheWayIsAskedForAgain(String word, String version) throws Exception {
-        var whole = SimulatedRun.of(word, version);
-        whole.toTheEnd();
+    void lostRequestsAndRepliesAreRetried(String scenario, String version) throws Exception {
+        var uninterrupted = SimulatedRun.of(scenario, version);
+        uninterrupted.runToEnd();
 
         for (Fault loss : List.of(Fault.REQUESTS_ARE_LOST, Fault.REPLIES_ARE_LOST)) {
-            var run = new SimulatedRun(whole.scenario());
-            run.cluster().has(loss);
-            assertSameEnd(whole, run, loss.toString());
+            var run = new SimulatedRun(uninterrupted.scenario());
+            run.cluster().injectFault(loss);
+            assertSameEnd(uninterrupted, run, loss.toString());
         }
     }
 
-    /** A server that runs on after its removal is a member again minutes later (2.15.1), and may then be stopped for good. */
+    /**
+     * A server that keeps running after its removal rejoins minutes later (2.15.1), and may then be stopped
+     * permanently.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"2.11.17", "2.12.8", "2.15.3"})
     void aRemovalThatDidNotLastIsRepeated(String version) throws Exception {
-        var whole = SimulatedRun.of("recover", version);
-        whole.toTheEnd();
+        var uninterrupted = SimulatedRun.of("recover", version);
+        uninterrupted.runToEnd();
 
-        for (int point : whole.cluster().differentPoints()) {
-            var run = new SimulatedRun(whole.scenario());
-            run.cutAt(point);
-            run.cluster().takesBack("us_1");
-            assertSameEnd(whole, run, "`us_1` is a member again at " + point);
+        for (int point : uninterrupted.cluster().distinctKillPoints()) {
+            var run = new SimulatedRun(uninterrupted.scenario());
+            run.killAt(point);
+            run.cluster().rejoin("us_1");
+            assertSameEnd(uninterrupted, run, "`us_1` is a member again at " + point);
         }
     }
 
-    private static void cutAndEnded(SimulatedRun whole, List<Integer> points, Duration later) throws Exception {
-        assertSameEnd(whole, cut(whole, points, later), "cut off at " + points + ", applied again after " + later);
+    private static void assertResumesAfterKills(SimulatedRun uninterrupted, List<Integer> points, Duration resumeDelay)
+            throws Exception {
+        assertSameEnd(
+                uninterrupted,
+                killAt(uninterrupted, points, resumeDelay),
+                "cut off at " + points + ", applied again after " + resumeDelay);
     }
 
-    private static SimulatedRun cut(SimulatedRun whole, List<Integer> points, Duration later) throws Exception {
-        var run = new SimulatedRun(whole.scenario());
+    private static SimulatedRun killAt(SimulatedRun uninterrupted, List<Integer> points, Duration resumeDelay)
+            throws Exception {
+        var run = new SimulatedRun(uninterrupted.scenario());
         for (int point : points) {
-            run.cutAt(point);
-            run.cluster().rest(later);
+            run.killAt(point);
+            run.cluster().passTime(resumeDelay);
         }
         return run;
     }
 
-    private static void assertSameEnd(SimulatedRun whole, SimulatedRun run, String what) throws Exception {
+    private static void assertSameEnd(SimulatedRun uninterrupted, SimulatedRun run, String description)
+            throws Exception {
         try {
-            run.toTheEnd();
+            run.runToEnd();
         } catch (ApplyFailure e) {
             throw new AssertionError(
-                    what + ": " + e.getMessage() + "\n" + run.cluster().log(), e);
+                    description + ": " + e.getMessage() + "\n" + run.cluster().log(), e);
         }
-        assertThat(run.cluster().harm()).as(described(what, run)).isEmpty();
-        assertThat(run.broken()).as(described(what, run)).isEqualTo(whole.broken());
-        assertThat(run.state()).as(described(what, run)).isEqualTo(whole.state());
+        assertThat(run.cluster().harm()).as(describe(description, run)).isEmpty();
+        assertThat(run.violations()).as(describe(description, run)).isEqualTo(uninterrupted.violations());
+        assertThat(run.finalState()).as(describe(description, run)).isEqualTo(uninterrupted.finalState());
     }
 
-    private static Description described(String what, SimulatedRun run) {
-        return new LazyTextDescription(() -> what + "\n" + run.cluster().log());
+    private static Description describe(String description, SimulatedRun run) {
+        return new LazyTextDescription(() -> description + "\n" + run.cluster().log());
     }
 
-    /** What no copy was left of, and no plan brings back, is all that is not as it should be. */
+    /** The only accepted violation is the stream that lost all replicas and that no plan recreates. */
     @ParameterizedTest
     @MethodSource("plans")
-    void inTheEndAllIsAsItShouldBe(String word, String version) throws Exception {
-        var run = SimulatedRun.of(word, version);
+    void anUninterruptedPlanLosesNoMessagesAndMeetsItsInvariants(String scenario, String version) throws Exception {
+        var run = SimulatedRun.of(scenario, version);
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().harm()).isEmpty();
-        assertThat(run.broken()).allMatch(b -> b.contains("APP/usr3"));
+        assertThat(run.violations()).allMatch(b -> b.contains("APP/usr3"));
     }
 
-    // the faults that these tests must see
+    // Planted faults, which prove that the tests above can fail.
 
     @Test
-    void aRemovalThatTakesAnotherTheSecondTimeIsSeen() {
-        seen("recover", "2.10.27", run -> run.cluster().has(Fault.A_REMOVAL_TAKES_ANOTHER));
-    }
-
-    @Test
-    void aJournalThatForgetsCallsIsSeen() {
-        seen("recover", "2.12.15", run -> run.cluster().journal.removeIf(e -> e instanceof Entry.Call));
+    void theTestDetectsARemovalThatIsNotIdempotent() {
+        assertFaultIsDetected("recover", "2.10.27", run -> run.cluster().injectFault(Fault.A_REMOVAL_TAKES_ANOTHER));
     }
 
     @Test
-    void aJournalThatTakesACallForItsEndIsSeen() {
-        seen("recover", "2.15.3", run -> {
+    void theTestDetectsAJournalThatForgetsCalls() {
+        assertFaultIsDetected(
+                "recover", "2.12.15", run -> run.cluster().journal.removeIf(e -> e instanceof Entry.Call));
+    }
+
+    @Test
+    void theTestDetectsAJournalThatTreatsACallAsDone() {
+        assertFaultIsDetected("recover", "2.15.3", run -> {
             for (Entry e : List.copyOf(run.cluster().journal)) {
                 if (e instanceof Entry.Call c) {
                     run.cluster().journal.add(new Entry.Done(c.at(), c.step(), 0, Entry.How.CALLED));
@@ -226,15 +239,15 @@ class InterruptionTest {
         });
     }
 
-    private static void seen(String word, String version, Consumer<SimulatedRun> fault) {
+    private static void assertFaultIsDetected(String scenario, String version, Consumer<SimulatedRun> fault) {
         assertThatThrownBy(() -> {
-                    var whole = SimulatedRun.of(word, version);
-                    whole.toTheEnd();
-                    for (int point : whole.cluster().differentPoints()) {
-                        var run = new SimulatedRun(whole.scenario());
-                        run.cutAt(point);
+                    var uninterrupted = SimulatedRun.of(scenario, version);
+                    uninterrupted.runToEnd();
+                    for (int point : uninterrupted.cluster().distinctKillPoints()) {
+                        var run = new SimulatedRun(uninterrupted.scenario());
+                        run.killAt(point);
                         fault.accept(run);
-                        assertSameEnd(whole, run, "with a fault");
+                        assertSameEnd(uninterrupted, run, "with a fault");
                     }
                 })
                 .isInstanceOf(AssertionError.class);

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The limits of what a cluster proves about an earlier run. {@link InterruptionTest} covers every point of every plan. */
+/**
+ * The limits of what a cluster proves about an earlier run. {@link InterruptionTest} covers every point of every plan.
+ */
 class ObservedProgressTest {
     private final SimulatedRun upgrade = SimulatedRun.of("upgrade", "2.12.15");
     private final List<Step> restarts = upgrade.scenario().plan().steps().stream()
@@ -21,7 +23,7 @@ class ObservedProgressTest {
 
     @Test
     void aServerThatIsDownAtItsTurnIsAnInterruptedRestart() throws Exception {
-        upgrade.cluster().turns(server(0), Node.State.DOWN);
+        upgrade.cluster().setServerState(server(0), Node.State.DOWN);
 
         upgrade.loseJournal();
 
@@ -31,7 +33,7 @@ class ObservedProgressTest {
 
     @Test
     void aServerThatIsDownBeforeItsTurnIsNoEvidence() throws Exception {
-        upgrade.cluster().turns(server(2), Node.State.DOWN);
+        upgrade.cluster().setServerState(server(2), Node.State.DOWN);
 
         upgrade.loseJournal();
 
@@ -40,7 +42,7 @@ class ObservedProgressTest {
 
     @Test
     void aServerThatWasRemovedSinceThePlanIsNotStartedAgain() throws Exception {
-        upgrade.cluster().isReplaced(server(0));
+        upgrade.cluster().removeExternally(server(0));
 
         upgrade.loseJournal();
 
@@ -53,7 +55,7 @@ class ObservedProgressTest {
             throws Exception {
         var change = SimulatedRun.of("converge", "2.12.15");
         change.confirmsConfigurations = hasDigests;
-        change.cluster().shows = seen -> new ClusterSnapshot(
+        change.cluster().snapshotFilter = seen -> new ClusterSnapshot(
                 seen.cluster(),
                 seen.domain(),
                 seen.servers().stream().map(ObservedProgressTest::rebooted).toList(),
@@ -61,7 +63,7 @@ class ObservedProgressTest {
                 seen.streams(),
                 seen.gaps());
 
-        change.until("configure-emea_3");
+        change.runUntil("configure-emea_3");
 
         assertThat(change.cluster().log().lines())
                 .filteredOn(line -> line.contains("> restart emea_3"))

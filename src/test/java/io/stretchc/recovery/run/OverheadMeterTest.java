@@ -6,46 +6,46 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OverheadMeterTest {
-    private final OverheadMeter<String> cost = new OverheadMeter<>();
+    private final OverheadMeter<String> meter = new OverheadMeter<>();
 
     @Test
-    void aChainAloneAddsAllThatItPaid() {
-        cost.charge(List.of("a"), 5);
-        cost.charge(List.of(), 7);
-        cost.charge(List.of("a"), 3);
-        cost.recordEnd("a", 100);
+    void aSingleChainAddsAllItsCharges() {
+        meter.charge(List.of("a"), 5);
+        meter.charge(List.of(), 7);
+        meter.charge(List.of("a"), 3);
+        meter.recordEnd("a", 100);
 
-        assertThat(cost.overheadNanos()).isEqualTo(8);
+        assertThat(meter.overheadNanos()).isEqualTo(8);
     }
 
     @Test
-    void whatAChainPaidWhileAnotherOneHadToBeWaitedForAddsNothing() {
-        cost.charge(List.of("a", "b"), 5);
-        cost.charge(List.of("a"), 30);
-        cost.recordEnd("a", 50);
-        cost.charge(List.of("b"), 4);
-        cost.recordEnd("b", 100);
+    void chargesOfAChainThatEndsEarlyAddNothing() {
+        meter.charge(List.of("a", "b"), 5);
+        meter.charge(List.of("a"), 30);
+        meter.recordEnd("a", 50);
+        meter.charge(List.of("b"), 4);
+        meter.recordEnd("b", 100);
 
-        assertThat(cost.overheadNanos()).isEqualTo(9);
+        assertThat(meter.overheadNanos()).isEqualTo(9);
     }
 
     @Test
-    void aChainThatWouldHaveBeenTheLastOneWithoutItsOwnCostCounts() {
-        cost.charge(List.of("a"), 10);
-        cost.charge(List.of("b"), 60);
-        cost.recordEnd("a", 90);
-        cost.recordEnd("b", 100);
+    void theOverheadIsMeasuredAgainstTheChainThatWouldEndLastWithoutCharges() {
+        meter.charge(List.of("a"), 10);
+        meter.charge(List.of("b"), 60);
+        meter.recordEnd("a", 90);
+        meter.recordEnd("b", 100);
 
-        assertThat(cost.overheadNanos()).isEqualTo(20);
+        assertThat(meter.overheadNanos()).isEqualTo(20);
     }
 
     @Test
-    void aChainThatWaitedForRoomPaysForThoseBeforeIt() {
-        cost.charge(List.of("a"), 10);
-        cost.recordEnd("a", 40);
-        cost.charge(List.of("b"), 2);
-        cost.recordEnd("b", 80);
+    void aChainThatWaitedForItsTurnInheritsEarlierCharges() {
+        meter.charge(List.of("a"), 10);
+        meter.recordEnd("a", 40);
+        meter.charge(List.of("b"), 2);
+        meter.recordEnd("b", 80);
 
-        assertThat(cost.overheadNanos()).isEqualTo(12);
+        assertThat(meter.overheadNanos()).isEqualTo(12);
     }
 }

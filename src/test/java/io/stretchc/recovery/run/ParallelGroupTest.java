@@ -16,19 +16,19 @@ import org.junit.jupiter.api.Test;
 
 class ParallelGroupTest {
     @Test
-    void aStreamAndThoseThatCopyFromItMoveOneAfterTheOther() {
+    void aStreamAndItsMirrorsShareAChain() {
         assertThat(chains(move("copy"), move("origin"), move("other"), resume("origin", "copy")))
                 .containsExactly(List.of("copy", "origin", "origin"), List.of("other"));
     }
 
     @Test
-    void streamsThatCopyFromEachOtherInACircleAreOneChain() {
+    void streamsThatSourceFromEachOtherInACycleShareAChain() {
         assertThat(chains(move("a"), move("b"), resume("a", "b"), resume("b", "a")))
                 .containsExactly(List.of("a", "b", "a", "b"));
     }
 
     @Test
-    void whatLacksReplicasMovesFirstAndLargeStreamsMoveBeforeThoseThatWouldWaitBehindThem() {
+    void degradedStreamsStartSmallestFirstAndThenHealthyOnesLargestFirst() {
         Map<StreamId, Long> sizes = Map.of(id("busy"), 1L, id("bulk"), 9L, id("hurt"), 3L, id("worse"), 2L);
 
         assertThat(names(group(move("busy"), move("hurt"), move("bulk"), move("worse"))

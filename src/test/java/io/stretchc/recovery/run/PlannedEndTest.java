@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class PlannedEndTest {
     /** A site is lost in the middle of a change, which removes the old member later. */
     @Test
-    void aMemberThatAnotherPlanRemovesMayStay() throws Exception {
+    void anUndeclaredPeerIsAViolationOnlyIfItIsDown() throws Exception {
         Plan plan = SimulatedRun.of("recover", "2.12.15").scenario().plan();
         World world = World.healthy()
                 .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))

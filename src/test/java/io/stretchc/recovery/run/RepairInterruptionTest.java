@@ -21,7 +21,7 @@ class RepairInterruptionTest {
     void aRepairIsJournaledUnderItsOwnKindAndUnblocksThePlan(RepairKind kind) throws Exception {
         Stuck stuck = StuckClusters.needing(kind);
 
-        stuck.run().toTheEnd();
+        stuck.run().runToEnd();
 
         assertThat(repairCalls(stuck.run()))
                 .extracting(Entry.RepairCall::repair)
@@ -33,15 +33,15 @@ class RepairInterruptionTest {
     @EnumSource(RepairKind.class)
     void aRunThatIsKilledAtAnyPointOfARepairResumesToTheSameEnd(RepairKind kind) throws Exception {
         SimulatedRun uninterrupted = StuckClusters.needing(kind).run();
-        uninterrupted.toTheEnd();
+        uninterrupted.runToEnd();
 
-        for (int point : uninterrupted.cluster().differentPoints()) {
+        for (int point : uninterrupted.cluster().distinctKillPoints()) {
             Stuck stuck = StuckClusters.needing(kind);
-            stuck.run().cutAt(point);
-            stuck.run().toTheEnd();
+            stuck.run().killAt(point);
+            stuck.run().runToEnd();
 
             assertRepaired(stuck, "killed at " + point);
-            assertThat(stuck.run().state()).as("killed at %d", point).isEqualTo(uninterrupted.state());
+            assertThat(stuck.run().finalState()).as("killed at %d", point).isEqualTo(uninterrupted.finalState());
         }
     }
 
@@ -52,7 +52,7 @@ class RepairInterruptionTest {
             names = {"CANCEL_MOVE", "REPEAT_REMOVAL", "REPEAT_RESCUE", "REPEAT_LEADER_MOVE"})
     void aRepairBeforeItsStepsOwnCallDoesNotMarkTheStepAsCalled(RepairKind kind) throws Exception {
         SimulatedRun run = StuckClusters.needing(kind).run();
-        run.toTheEnd();
+        run.runToEnd();
 
         Entry.RepairCall repair = repairCalls(run).get(0);
         List<Entry> journal = run.cluster().journal;
@@ -75,7 +75,7 @@ class RepairInterruptionTest {
             run.cluster().record(entry);
         };
 
-        assertThatThrownBy(run::toTheEnd).isInstanceOf(RecorderFault.class);
+        assertThatThrownBy(run::runToEnd).isInstanceOf(RecorderFault.class);
         assertThat(run.cluster().calls()).isEqualTo(callsBeforeRepair);
     }
 
@@ -86,17 +86,17 @@ class RepairInterruptionTest {
             names = {"RESCALE_STREAM", "RESCALE_CONSUMER", "RECREATE_CONSUMER"})
     void aHalfDoneRepairInTheJournalOfAnEarlierVersionIsCompleted(RepairKind kind) throws Exception {
         SimulatedRun uninterrupted = StuckClusters.needing(kind).run();
-        uninterrupted.toTheEnd();
+        uninterrupted.runToEnd();
 
-        for (int point : uninterrupted.cluster().differentPoints()) {
+        for (int point : uninterrupted.cluster().distinctKillPoints()) {
             Stuck stuck = StuckClusters.needing(kind);
-            stuck.run().cutAt(point);
+            stuck.run().killAt(point);
             List<Entry> journal = stuck.run().cluster().journal;
             journal.removeIf(Entry.RepairReply.class::isInstance);
             journal.replaceAll(entry -> entry instanceof Entry.RepairCall call
                     ? new Entry.Call(call.at(), call.step(), call.detail())
                     : entry);
-            stuck.run().toTheEnd();
+            stuck.run().runToEnd();
 
             assertRepaired(stuck, "killed at " + point);
         }
@@ -108,7 +108,7 @@ class RepairInterruptionTest {
                 .as("%s%n%s", description, cluster.log())
                 .isTrue();
         assertThat(cluster.harm()).as(description).isEmpty();
-        assertThat(stuck.run().broken()).as(description).isEmpty();
+        assertThat(stuck.run().violations()).as(description).isEmpty();
     }
 
     private static List<Entry.RepairCall> repairCalls(SimulatedRun run) {

@@ -21,7 +21,7 @@ class SafetyNetsTest {
         var run = SimulatedRun.of("recover", "2.10.27");
         run.copies = Consent.Copies.MADE_BY_OPERATOR;
 
-        run.toTheEnd();
+        run.runToEnd();
 
         assertThat(run.cluster().calls()).noneMatch(call -> call.startsWith("copy"));
         assertThat(Progress.of(run.cluster().journal).skipped()).isEmpty();
@@ -35,7 +35,7 @@ class SafetyNetsTest {
                 .hasMessageContainingAll("not all of its consumers", "no suitable peers");
 
         apply(run, Call.Reply.good("recreated"));
-        assertThat(run.said).contains("  recreated");
+        assertThat(run.printedLines).contains("  recreated");
         assertThat(run.cluster().calls())
                 .filteredOn(call -> call.contains("STREAM.RESTORE"))
                 .hasSize(1);

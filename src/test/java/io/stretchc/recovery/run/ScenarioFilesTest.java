@@ -18,11 +18,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One file for each scenario, from the loss to the end: the state, the plan, what {@code apply} does, the state again. */
+/** Compares each scenario with a golden file: the initial state, the plan, what {@code apply} does, the final state. */
 class ScenarioFilesTest {
     private static final Path FILES = Path.of("src/test/golden/scenario");
 
-    /** Scenario, release and file: each scenario once, the recovery on each kind of release. */
+    /** Scenario, version and golden file: each scenario once, and the recovery on each kind of version. */
     static Stream<Arguments> files() {
         return Stream.of(
                 Arguments.of("recover", "2.10.27", "recover-arbiter"),
@@ -52,15 +52,15 @@ class ScenarioFilesTest {
 
     @ParameterizedTest
     @MethodSource("files")
-    void theFileTellsWhatHappens(String word, String version, String file) throws Exception {
-        var run = SimulatedRun.of(word, version);
+    void applyingAScenarioMatchesItsGoldenFile(String scenario, String version, String file) throws Exception {
+        var run = SimulatedRun.of(scenario, version);
         Plan plan = run.scenario().plan();
         String start = WorldText.of(run.cluster().world());
 
-        run.toTheEnd();
+        run.runToEnd();
 
         String end = WorldText.of(run.cluster().world());
-        String broken = run.broken().isEmpty() ? "" : "\n" + String.join("\n", run.broken()) + "\n";
+        String broken = run.violations().isEmpty() ? "" : "\n" + String.join("\n", run.violations()) + "\n";
         new GoldenFile(FILES.resolve(file + ".md"))
                 .mustHold("# " + file + ", nats-server " + version + "\n\n"
                         + plan.strategy().reason() + "\n"
@@ -90,14 +90,14 @@ class ScenarioFilesTest {
     }
 
     @Test
-    void everyScenarioHasAFile() {
+    void everyScenarioHasAGoldenFile() {
         assertThat(files().map(a -> a.get()[0]).distinct()).containsExactlyElementsOf(PlannedScenario.WORDS);
     }
 
     @Test
-    void everyFileIsCompared() throws IOException {
-        try (Stream<Path> there = Files.list(FILES)) {
-            assertThat(there.map(f -> f.getFileName().toString()).filter(f -> !f.equals("README.md")))
+    void everyGoldenFileBelongsToAScenario() throws IOException {
+        try (Stream<Path> goldens = Files.list(FILES)) {
+            assertThat(goldens.map(f -> f.getFileName().toString()).filter(f -> !f.equals("README.md")))
                     .containsExactlyInAnyOrderElementsOf(
                             files().map(a -> a.get()[2] + ".md").toList());
         }

@@ -68,62 +68,63 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated world behind the engine's ports. A call has the effect that the simulator proves plans with; what groups
- * do by themselves, one thing after the other, happens between looks, while clients write to every stream that has a leader.
+ * A cluster, driver and clock for the engine, backed by the simulator that proves plans. Elections and replication
+ * advance one event per snapshot, while clients publish to every stream that has a leader.
  *
- * <p>A run can be cut off at each of its {@link #points}: from there on every port throws {@link Cut}, as nothing is done
- * any more by a process that was killed.
+ * <p>A run passes a kill point before and after each call and journal entry, and before each snapshot. From the point
+ * given to {@link #killAt} on, every method that the engine uses throws {@link KilledException}, as if the process had
+ * died.
  */
 public final class SimulatedCluster implements Cluster, Clock {
-    /** Up to this sequence clients write to a stream; later they are content, so that ends can be compared. */
-    static final long WRITTEN = 9;
+    /** Clients stop publishing at this sequence, so that the final states of different runs can be compared. */
+    static final long LAST_WRITTEN_SEQUENCE = 9;
 
     /** The only setting that plans of these tests edit. */
-    private static final String EDITED = "max_age";
+    private static final String EDITED_SETTING = "max_age";
 
-    private static final Duration RESCUE = Duration.ofMinutes(5);
-    private static final Duration LONG = Duration.ofSeconds(10);
-    private static final Duration LISTING = Duration.ofSeconds(5);
+    private static final Duration RESCUE_DURATION = Duration.ofMinutes(5);
+    private static final Duration LONG_DELAY = Duration.ofSeconds(10);
+    private static final Duration LISTING_DELAY = Duration.ofSeconds(5);
     /** The meta leader reports a server that was killed as offline after up to four minutes. */
-    private static final Duration KNOWN_DEAD = Duration.ofMinutes(4);
+    private static final Duration OFFLINE_DETECTION_TIME = Duration.ofMinutes(4);
 
-    private static final Duration LOOK = Duration.ofSeconds(1);
-    private static final String INFO = "$JS.API.STREAM.INFO.";
-    private static final Pattern CODE = Pattern.compile("\\((\\d{3})/(\\d+)\\)");
-    private static final Pattern RELOAD = Pattern.compile("\\$SYS\\.REQ\\.SERVER\\.(.+)\\.RELOAD");
+    private static final Duration SNAPSHOT_TIME = Duration.ofSeconds(1);
+    private static final String STREAM_INFO_PREFIX = "$JS.API.STREAM.INFO.";
+    private static final Pattern ERROR_CODE = Pattern.compile("\\((\\d{3})/(\\d+)\\)");
+    private static final Pattern RELOAD_SUBJECT = Pattern.compile("\\$SYS\\.REQ\\.SERVER\\.(.+)\\.RELOAD");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public final List<Entry> journal = new ArrayList<>();
-    public final Driver driver = new Servers();
+    public final Driver driver = new SimulatedDriver();
 
-    /** What a look makes of the world. */
-    UnaryOperator<ClusterSnapshot> shows = seen -> seen;
+    /** Alters each snapshot, to show states that the simulator does not model. */
+    UnaryOperator<ClusterSnapshot> snapshotFilter = seen -> seen;
 
     Runnable beforeCall = () -> {};
     /** Responds to a request, given its subject and payload, in place of the model; empty leaves it to the model. */
     BiFunction<String, String, Optional<String>> intercept = (subject, payload) -> Optional.empty();
 
-    /** Further streams of {@code APP} without a copy, which only a meta leader lists. */
-    List<String> unlisted = List.of();
+    /** Further streams of {@code APP} that have no replica, and that only a meta leader lists. */
+    List<String> streamsWithoutReplica = List.of();
 
     /** Why streams of an account cannot be listed, a sentence each. */
-    List<String> unseen = List.of();
+    List<String> unlistableAccounts = List.of();
 
-    /** The announcement of another run; none when there is none. */
+    /** Describes another run that holds the lock; null if there is none. */
     @Nullable
     String otherRun;
 
     /** The step before whose first call the process is suspended for a while. */
     String suspendedBefore = "";
 
-    /** How often streams without copies were asked for. */
-    int lists;
+    /** How often the engine has listed the streams without a replica. */
+    int listingCount;
 
-    /** Why no server can be started; none when one can. */
+    /** The error with which every start fails; null if starts succeed. */
     @Nullable
     String driverFault;
 
-    /** What a server says to a request to reload; none when it does. */
+    /** The error with which servers reject a reload; null if reloads succeed. */
     @Nullable
     String reloadFault;
 
@@ -135,93 +136,90 @@ public final class SimulatedCluster implements Cluster, Clock {
     private final List<String> calls = new ArrayList<>();
     private final List<Supplier<String>> log = new ArrayList<>();
     private final Set<String> harm = new TreeSet<>();
-    private final Set<String> lost = new HashSet<>();
+    private final Set<String> lostOnce = new HashSet<>();
     private final Map<StreamId, Long> acknowledged = new TreeMap<>();
     private final Set<StreamId> halfRestored = new HashSet<>();
     private final Set<ServerName> emptied = new HashSet<>();
-    private final Map<StreamId, Long> made = new TreeMap<>();
+    private final Map<StreamId, Long> listedFromNanos = new TreeMap<>();
     private final Map<StreamId, String> mirrors = new TreeMap<>();
     private final Map<StreamId, String> edited = new TreeMap<>();
     private final Map<ServerName, List<String>> written = new TreeMap<>();
     private long nanos;
-    private long rescued;
+    private long rescueNanos;
     private int points;
-    private int cut = Integer.MAX_VALUE;
-    private boolean dead;
-    private final List<Integer> different = new ArrayList<>();
-    private int counted;
-    private int known = -1;
-    private World lately;
-    private @Nullable World shown;
+    private int killPoint = Integer.MAX_VALUE;
+    private boolean isKilled;
+    private final List<Integer> distinctPoints = new ArrayList<>();
+    private int stateChanges;
+    private int stateChangesAtLastPoint = -1;
+    private World worldAtLastPoint;
+    private @Nullable World worldOfSnapshot;
     private ClusterSnapshot snapshot;
-    private @Nullable World quiet;
+    private @Nullable World settledWorld;
 
     public SimulatedCluster(World start) {
         this.world = start;
         var streams = new TreeMap<StreamId, StreamGroup>();
-        start.streams().forEach((id, s) -> streams.put(id, filled(s)));
+        start.streams().forEach((id, s) -> streams.put(id, withUnreachableReplicas(s)));
         this.world = with(streams);
-        this.lately = world;
-        this.snapshot = seen();
-        world.streams().forEach((id, s) -> acknowledged.put(id, held(s)));
+        this.worldAtLastPoint = world;
+        this.snapshot = currentSnapshot();
+        world.streams().forEach((id, s) -> acknowledged.put(id, highestReachableSequence(s)));
     }
 
     /**
-     * What the servers that are away hold, which nobody sees: as much as the others where those are a majority, and else two
-     * messages more, which were acknowledged before they were lost.
+     * Gives the unreachable replicas their messages: as many as the reachable ones if those are a quorum, and otherwise
+     * two more, which were acknowledged before the loss.
      */
-    private StreamGroup filled(StreamGroup s) {
+    private StreamGroup withUnreachableReplicas(StreamGroup s) {
         SortedSet<ServerName> here = world.here();
         boolean majority = s.elects(here);
-        long unseen = majority ? held(s) : Math.max(5, held(s)) + 2;
+        long unseen = majority ? highestReachableSequence(s) : Math.max(5, highestReachableSequence(s)) + 2;
         var copies = new TreeMap<>(s.copies());
         copies.replaceAll((n, c) -> c.equals(StreamGroup.Copy.UNSEEN) ? new StreamGroup.Copy(unseen) : c);
         return new StreamGroup(s.id(), s.replicas(), s.tags(), copies, s.leader(), s.recreated(), s.change());
     }
 
-    /** The run was cut off. */
-    static final class Cut extends RuntimeException {
+    /** Thrown from the kill point on. */
+    static final class KilledException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Cut() {
+        KilledException() {
             super(null, null, false, false);
         }
     }
 
-    /** Cuts the next run off at its point of this number. */
-    void cutAt(int point) {
-        dead = false;
+    /** Kills the next run at the given kill point. */
+    void killAt(int point) {
+        isKilled = false;
         points = 0;
-        different.clear();
-        known = -1;
-        cut = point;
+        distinctPoints.clear();
+        stateChangesAtLastPoint = -1;
+        killPoint = point;
     }
 
-    /** How many points the last run has had. */
+    /** Returns the number of kill points that the last run passed. */
     int points() {
         return points;
     }
 
-    /**
-     * Those of them at which something is different from the point before: the cluster, or what the journal makes of the
-     * run. A cut between them leaves nothing else behind.
-     */
-    List<Integer> differentPoints() {
-        return List.copyOf(different);
+    /** Returns the kill points at which the cluster or the journaled progress differs from the previous point. */
+    List<Integer> distinctKillPoints() {
+        return List.copyOf(distinctPoints);
     }
 
-    /** What goes wrong, beside cuts. */
+    /** Faults that can be injected in addition to kills. */
     enum Fault {
         NONE,
         /** A request is lost the first time. */
         REQUESTS_ARE_LOST,
-        /** A request is carried out, and its reply is lost the first time. */
+        /** A request takes effect, and its reply is lost the first time. */
         REPLIES_ARE_LOST,
-        /** No real server does so: the removal of one that is no member takes another one. */
+        /** A planted bug that no real server has: removing a server that is no member removes another one. */
         A_REMOVAL_TAKES_ANOTHER
     }
 
-    void has(Fault other) {
+    void injectFault(Fault other) {
         fault = other;
     }
 
@@ -235,17 +233,17 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     /** The tags in the file of a server. */
-    List<String> written(String server) {
+    List<String> writtenTags(String server) {
         return Objects.requireNonNull(written.get(new ServerName(server)));
     }
 
-    /** A server starts or dies, and nobody of the plan did it. */
-    void turns(String server, Node.State state) {
+    /** Starts or kills a server outside the plan. */
+    void setServerState(String server, Node.State state) {
         var nodes = new TreeMap<>(world.nodes());
         nodes.computeIfPresent(
                 new ServerName(server), (k, n) -> new Node(k, n.site(), n.version(), n.tags(), n.role(), state));
         World w = world;
-        become(new World(
+        setWorld(new World(
                 w.declared(),
                 nodes,
                 w.reserves(),
@@ -257,28 +255,28 @@ public final class SimulatedCluster implements Cluster, Clock {
                 w.forgetful()));
     }
 
-    /** Servers that were removed are members of the meta group again, and do not answer any more. */
-    void takesBack(String... servers) {
+    /** Makes removed servers members of the meta group again, while they stay unreachable. */
+    void rejoin(String... servers) {
         var peers = new TreeSet<>(world.meta().peers());
         Stream.of(servers)
                 .map(ServerName::new)
                 .filter(n -> world.removed().contains(n) && !world.here().contains(n))
                 .forEach(peers::add);
-        become(with(peers));
+        setWorld(with(peers));
     }
 
-    /** Somebody else stops the server for good, and removes it. */
-    void isReplaced(String server) {
-        turns(server, Node.State.DOWN);
+    /** Stops a server permanently and removes it, outside the plan. */
+    void removeExternally(String server) {
+        setServerState(server, Node.State.DOWN);
         var peers = new TreeSet<>(world.meta().peers());
         peers.remove(new ServerName(server));
-        become(with(peers));
+        setWorld(with(peers));
     }
 
     /** An election gives the meta group another leader. */
     void elects(String server) {
         Meta m = world.meta();
-        become(with(new Meta(m.peers(), m.size(), m.informed(), m.rescue(), m.rescued(), new ServerName(server))));
+        setWorld(with(new Meta(m.peers(), m.size(), m.informed(), m.rescue(), m.rescued(), new ServerName(server))));
     }
 
     @Nullable
@@ -295,7 +293,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         streams.put(
                 stream,
                 new StreamGroup(s.id(), s.replicas(), s.tags(), s.copies(), others.last(), s.recreated(), s.change()));
-        become(with(streams));
+        setWorld(with(streams));
     }
 
     private World with(SortedSet<ServerName> peers) {
@@ -322,47 +320,47 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     /** Somebody else deletes the stream. */
-    void isDeleted(StreamId stream) {
+    void deleteExternally(StreamId stream) {
         var streams = new TreeMap<>(world.streams());
         streams.remove(stream);
-        become(with(streams));
+        setWorld(with(streams));
     }
 
-    /** Time passes, and everything that happens by itself has happened. */
-    void rest(Duration duration) {
+    /** Advances the clock, and lets all elections and replication finish. */
+    void passTime(Duration duration) {
         nanos += duration.toNanos();
         World before;
         do {
             before = world;
-            happenings();
+            runBackgroundActivity();
         } while (!world.equals(before));
     }
 
-    private void point() {
-        alive();
-        if (counted != known || !world.equals(lately)) {
-            different.add(points);
-            known = counted;
-            lately = world;
+    private void passKillPoint() {
+        throwIfKilled();
+        if (stateChanges != stateChangesAtLastPoint || !world.equals(worldAtLastPoint)) {
+            distinctPoints.add(points);
+            stateChangesAtLastPoint = stateChanges;
+            worldAtLastPoint = world;
         }
-        if (points++ == cut) {
-            dead = true;
-            throw new Cut();
-        }
-    }
-
-    private void alive() {
-        if (dead) {
-            throw new Cut();
+        if (points++ == killPoint) {
+            isKilled = true;
+            throw new KilledException();
         }
     }
 
-    /** The journal. */
+    private void throwIfKilled() {
+        if (isKilled) {
+            throw new KilledException();
+        }
+    }
+
+    /** Appends an entry to the journal. */
     void record(Entry entry) {
-        point();
+        passKillPoint();
         journal.add(entry);
         if (entry instanceof Entry.Call c && c.step().text().equals(suspendedBefore)) {
-            nanos += LONG.toNanos();
+            nanos += LONG_DELAY.toNanos();
         }
         boolean counts = entry instanceof Entry.Call
                 || entry instanceof Entry.RepairCall
@@ -370,22 +368,22 @@ public final class SimulatedCluster implements Cluster, Clock {
                 || entry instanceof Entry.ConsumerRestored
                 || entry instanceof Entry.Send
                 || entry instanceof Entry.Done;
-        counted += counts ? 1 : 0;
+        stateChanges += counts ? 1 : 0;
         if (entry instanceof Entry.Done d) {
-            log.add(() -> d.step() + ": " + told(d));
+            log.add(() -> d.step() + ": " + describe(d));
         }
         if (entry instanceof Entry.Note n) {
             log.add(() -> "note: " + n.text());
         }
-        point();
+        passKillPoint();
     }
 
-    /** Steps that are done, calls with answers that are no success, and what became of them or happened by itself. */
+    /** Returns the log of finished steps, calls, failed replies and changes of the cluster. */
     String log() {
         return log.stream().map(Supplier::get).collect(Collectors.joining("\n"));
     }
 
-    private static String told(Entry.Done d) {
+    private static String describe(Entry.Done d) {
         String word = switch (d.how()) {
             case CALLED -> "done";
             case HELD -> "nothing to do";
@@ -394,37 +392,38 @@ public final class SimulatedCluster implements Cluster, Clock {
             case DELETED -> "its stream was deleted";
         };
         Duration took = Duration.ofMillis(d.millis());
-        return word + (took.compareTo(LONG) < 0 ? "" : ", after " + took.toSeconds() + " s");
+        return word + (took.compareTo(LONG_DELAY) < 0 ? "" : ", after " + took.toSeconds() + " s");
     }
 
-    // what happens
+    // Changes of the cluster
 
-    private Outcome happen(Action action) {
+    private Outcome applyEffects(Action action) {
         Outcome outcome = Effects.of(action, world);
-        become(outcome.world());
+        setWorld(outcome.world());
         return outcome;
     }
 
-    private void become(World now) {
+    private void setWorld(World now) {
         if (now.equals(world)) {
             return;
         }
         World before = world;
-        log.add(() -> WorldText.changes(before, now));
+        log.add(() -> WorldText.describeChanges(before, now));
         world = now;
-        watch();
+        checkForLostMessages();
     }
 
-    private void watch() {
+    private void checkForLostMessages() {
         world.streams().forEach((id, s) -> {
-            if (s.leader() != null && held(s) < acknowledged.getOrDefault(id, 0L)) {
-                harm.add(id + " had messages up to " + acknowledged.get(id) + ", and is led with " + held(s));
+            if (s.leader() != null && highestReachableSequence(s) < acknowledged.getOrDefault(id, 0L)) {
+                harm.add(id + " had messages up to " + acknowledged.get(id) + ", and is led with "
+                        + highestReachableSequence(s));
             }
         });
     }
 
-    /** The highest sequence that a server holds that is there; negative where none has a copy with content. */
-    private long held(StreamGroup s) {
+    /** Returns the highest sequence on a reachable replica; negative if none has any content. */
+    private long highestReachableSequence(StreamGroup s) {
         return s.copies().entrySet().stream()
                 .filter(e -> world.here().contains(e.getKey()))
                 .mapToLong(e -> e.getValue().last())
@@ -433,69 +432,73 @@ public final class SimulatedCluster implements Cluster, Clock {
                 .orElse(StreamGroup.Copy.BLANK.last());
     }
 
-    /** What must never be seen: messages that are gone, or something done twice that may be done once only. */
+    /** Returns the damage that no run may cause: lost messages, or a store that was emptied twice. */
     Set<String> harm() {
         var all = new TreeSet<>(harm);
         acknowledged.forEach((id, last) -> {
             StreamGroup s = world.streams().get(id);
-            if (last > 0 && (s == null || held(s) < last)) {
+            if (last > 0 && (s == null || highestReachableSequence(s) < last)) {
                 all.add(id + " had messages up to " + last + ", and they are gone");
             }
         });
         return all;
     }
 
-    private void happenings() {
-        if (!world.meta().rescue().isEmpty() && nanos - rescued >= RESCUE.toNanos()) {
-            happen(new AwaitNaturalQuorum());
+    private void runBackgroundActivity() {
+        if (!world.meta().rescue().isEmpty() && nanos - rescueNanos >= RESCUE_DURATION.toNanos()) {
+            applyEffects(new AwaitNaturalQuorum());
         }
-        if (world.equals(quiet)) {
+        if (world.equals(settledWorld)) {
             return;
         }
         World before = world;
         if (world.meta().leader() == null) {
             Outcome elected = Effects.of(new AwaitMetaLeader(), world);
             if (elected.fine()) {
-                become(elected.world());
+                setWorld(elected.world());
             }
         }
         for (StreamId id : world.streams().keySet()) {
             if (world.equals(before)
-                    && !ledEmpty(Objects.requireNonNull(world.streams().get(id)))) {
+                    && !hasEmptyLeader(Objects.requireNonNull(world.streams().get(id)))) {
                 Outcome filled = Effects.of(new AwaitStream(id, 0, 0), world);
                 if (filled.fine()) {
-                    become(filled.world());
+                    setWorld(filled.world());
                 }
             }
         }
-        List.copyOf(world.streams().values()).forEach(this::write);
-        quiet = world.equals(before) ? world : null;
+        List.copyOf(world.streams().values()).forEach(this::publish);
+        settledWorld = world.equals(before) ? world : null;
     }
 
     /** An empty leader never takes the messages that its followers have. */
-    private boolean ledEmpty(StreamGroup s) {
+    private boolean hasEmptyLeader(StreamGroup s) {
         return s.leader() != null
                 && s.copies().getOrDefault(s.leader(), StreamGroup.Copy.BLANK).last() == 0
-                && held(s) > 0;
+                && highestReachableSequence(s) > 0;
     }
 
     /**
-     * A client writes a message: it is acknowledged when most members have it. Nobody writes to a stream that came back
-     * empty before it was made anew or restored.
+     * Publishes a message, which is acknowledged when a quorum has it. Nobody publishes to a stream that came back
+     * empty until it has been recreated or restored.
      */
-    private void write(StreamGroup s) {
-        long last = held(s);
+    private void publish(StreamGroup s) {
+        long last = highestReachableSequence(s);
         var copies = new TreeMap<>(s.copies());
         copies.replaceAll((n, c) -> world.here().contains(n) && c.last() == last ? new StreamGroup.Copy(last + 1) : c);
         long have = copies.values().stream().filter(c -> c.last() == last + 1).count();
-        if (s.leader() == null || (last <= 0 && !s.recreated()) || last >= WRITTEN || have * 2 <= copies.size()) {
+        if (s.leader() == null
+                || (last <= 0 && !s.recreated())
+                || last >= LAST_WRITTEN_SEQUENCE
+                || have * 2 <= copies.size()) {
             return;
         }
         acknowledged.put(s.id(), last + 1);
-        world = changed(new StreamGroup(s.id(), s.replicas(), s.tags(), copies, s.leader(), s.recreated(), s.change()));
+        world = withStream(
+                new StreamGroup(s.id(), s.replicas(), s.tags(), copies, s.leader(), s.recreated(), s.change()));
     }
 
-    private World changed(StreamGroup s) {
+    private World withStream(StreamGroup s) {
         var all = new TreeMap<>(world.streams());
         all.put(s.id(), s);
         return with(all);
@@ -515,45 +518,45 @@ public final class SimulatedCluster implements Cluster, Clock {
                 w.forgetful());
     }
 
-    // time
+    // Clock
 
     @Override
     public Instant now() {
-        alive();
+        throwIfKilled();
         return Instant.EPOCH.plusNanos(nanos);
     }
 
     @Override
     public long nanos() {
-        alive();
+        throwIfKilled();
         return nanos;
     }
 
     @Override
     public void pause(Duration duration) {
-        alive();
+        throwIfKilled();
         nanos += duration.toNanos();
     }
 
-    // what is seen
+    // Observation
 
     @Override
     public ClusterSnapshot look() {
-        point();
-        nanos += LOOK.toNanos();
-        happenings();
-        return shows.apply(seen());
+        passKillPoint();
+        nanos += SNAPSHOT_TIME.toNanos();
+        runBackgroundActivity();
+        return snapshotFilter.apply(currentSnapshot());
     }
 
-    /** The world as it answers now; what was made a moment ago is not listed yet. */
-    private ClusterSnapshot seen() {
-        if (!world.equals(shown)) {
+    /** Returns the snapshot of the world. A stream that was just created is not listed yet. */
+    private ClusterSnapshot currentSnapshot() {
+        if (!world.equals(worldOfSnapshot)) {
             snapshot = AfterRecovery.look(world);
-            shown = world;
+            worldOfSnapshot = world;
         }
-        ClusterSnapshot s = nanos < KNOWN_DEAD.toNanos() ? snapshot : AfterRecovery.later(snapshot);
+        ClusterSnapshot s = nanos < OFFLINE_DETECTION_TIME.toNanos() ? snapshot : AfterRecovery.later(snapshot);
         List<StreamState> listed = s.streams().stream()
-                .filter(st -> nanos >= made.getOrDefault(new StreamId(st.account(), st.name()), 0L))
+                .filter(st -> nanos >= listedFromNanos.getOrDefault(new StreamId(st.account(), st.name()), 0L))
                 .map(this::withSettings)
                 .toList();
         return new ClusterSnapshot(s.cluster(), s.domain(), s.servers(), s.meta(), listed, s.gaps());
@@ -582,36 +585,36 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     @Override
     public Unheld unheld() {
-        point();
-        lists++;
-        StreamState any = seen().streams().get(0);
+        passKillPoint();
+        listingCount++;
+        StreamState any = currentSnapshot().streams().get(0);
         var nothing = new StreamState.Now(null, List.of());
-        var without = new ArrayList<>(seen().streams());
+        var without = new ArrayList<>(currentSnapshot().streams());
         without.removeIf(s -> !s.now().copies().isEmpty());
-        unlisted.forEach(
+        streamsWithoutReplica.forEach(
                 name -> without.add(new StreamState("APP", name, any.config(), List.of(), List.of(), nothing)));
-        return new Unheld(without, unseen);
+        return new Unheld(without, unlistableAccounts);
     }
 
-    // what drivers do
+    // Driver
 
-    /** A call: a run can be cut off before it is carried out, and after it, before its reply. */
+    /** Performs a call, with a kill point before its effect and one before its reply. */
     private <T> T call(String what, Supplier<T> effect) {
-        point();
+        passKillPoint();
         beforeCall.run();
         calls.add(what);
         log.add(() -> "  > " + what);
         T reply = effect.get();
-        String answer = answer(reply);
+        String answer = describeFailure(reply);
         if (!answer.isEmpty()) {
             log.add(() -> "  < " + answer);
         }
-        point();
+        passKillPoint();
         return reply;
     }
 
     /** Describes a failed reply for the log; empty for a success. */
-    private static String answer(Object reply) {
+    private static String describeFailure(Object reply) {
         if (reply instanceof ClusterQuery.Reply.Answer response) {
             return response.error().map(JetStreamApiError::text).orElse("");
         }
@@ -625,17 +628,18 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     /** Whether the first request of this kind is lost, or its reply. */
-    private boolean loses(Fault kind, String what) {
-        return fault == kind && lost.add(what);
+    private boolean isLostOnce(Fault kind, String what) {
+        return fault == kind && lostOnce.add(what);
     }
 
     private static String reason(Outcome outcome) {
-        return outcome instanceof Outcome.Refused refused
-                ? refused.reason()
-                : outcome instanceof Outcome.Stuck stuck ? stuck.reason() : "";
+        if (outcome instanceof Outcome.Refused refused) {
+            return refused.reason();
+        }
+        return outcome instanceof Outcome.Stuck stuck ? stuck.reason() : "";
     }
 
-    private final class Servers implements Driver {
+    private final class SimulatedDriver implements Driver {
         @Override
         public Driver.Outcome start(StartServer action) {
             return call("start " + action.server() + (action.blank() ? ", with an empty store" : ""), () -> {
@@ -643,7 +647,7 @@ public final class SimulatedCluster implements Cluster, Clock {
                     return new Driver.Outcome.Failed(driverFault);
                 }
                 boolean down = !runs(action.server());
-                Driver.Outcome outcome = acted(happen(action), "started");
+                Driver.Outcome outcome = acted(applyEffects(action), "started");
                 if (down && outcome instanceof Driver.Outcome.Acted) {
                     if (action.blank() && !emptied.add(action.server())) {
                         harm.add(action.server() + " was emptied twice");
@@ -664,10 +668,10 @@ public final class SimulatedCluster implements Cluster, Clock {
 
         @Override
         public Driver.Outcome stop(StopServer action) {
-            return call("stop " + action.server(), () -> acted(happen(action), "stopped"));
+            return call("stop " + action.server(), () -> acted(applyEffects(action), "stopped"));
         }
 
-        /** A run can be cut off while the server is down. */
+        /** Has a kill point while the server is down. */
         @Override
         public Driver.Outcome restart(RestartServer action, boolean answers) {
             return call("restart " + action.server(), () -> restarted(action, action.server(), action.role()));
@@ -678,11 +682,11 @@ public final class SimulatedCluster implements Cluster, Clock {
             if (!outcome.fine()) {
                 return new Driver.Outcome.Failed(reason(outcome));
             }
-            happen(new StopServer(server, role));
-            point();
-            become(outcome.world());
+            applyEffects(new StopServer(server, role));
+            passKillPoint();
+            setWorld(outcome.world());
             if (written.containsKey(server)) {
-                happen(new ConfigureServer(
+                applyEffects(new ConfigureServer(
                         server, Objects.requireNonNull(written.get(server)), false)); // it reads its file
             }
             completedRestarts++;
@@ -707,7 +711,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         @Override
         public Driver.Outcome reload(ServerName server) {
             return call("signal " + server + " to reload", () -> {
-                happen(new ConfigureServer(server, Objects.requireNonNull(written.get(server)), false));
+                applyEffects(new ConfigureServer(server, Objects.requireNonNull(written.get(server)), false));
                 return new Driver.Outcome.Acted("reloaded");
             });
         }
@@ -723,33 +727,33 @@ public final class SimulatedCluster implements Cluster, Clock {
         }
     }
 
-    // what servers answer
+    // JetStream API
 
     @Override
     public ClusterQuery system() {
-        alive();
-        return new Api("");
+        throwIfKilled();
+        return new SimulatedApi("");
     }
 
     @Override
     public Optional<ClusterQuery> account(String name) {
-        alive();
-        return Optional.of(new Api(name));
+        throwIfKilled();
+        return Optional.of(new SimulatedApi(name));
     }
 
-    /** From 2.15 on a server stores what comes as it comes, and a run can be cut off when half of it has come. */
+    /** From 2.15 on, a server stores content as it arrives, so there is a kill point when half of it has been sent. */
     @Override
     public Call.Reply restore(RestoreStream action, Sending sending) {
         return call("$JS.API.STREAM.RESTORE." + action.stream().name(), () -> {
-            if (loses(Fault.REQUESTS_ARE_LOST, "restore")) {
+            if (isLostOnce(Fault.REQUESTS_ARE_LOST, "restore")) {
                 return Call.Reply.passing("no answer");
             }
             if (world.streams().containsKey(action.stream())) {
                 return Call.Reply.fatal("400/10058 stream name already in use");
             }
-            Outcome whole = Effects.of(action, with(action.stream(), action.replicas()));
-            if (!whole.fine()) {
-                return Call.Reply.passing(reason(whole));
+            Outcome restored = Effects.of(action, with(action.stream(), action.replicas()));
+            if (!restored.fine()) {
+                return Call.Reply.passing(reason(restored));
             }
             try {
                 sending.begins();
@@ -757,32 +761,34 @@ public final class SimulatedCluster implements Cluster, Clock {
                 throw new IllegalStateException(e);
             }
             if (ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(world.version())) {
-                StreamGroup s = Objects.requireNonNull(whole.world().streams().get(action.stream()));
+                StreamGroup s =
+                        Objects.requireNonNull(restored.world().streams().get(action.stream()));
                 var half = new TreeMap<>(s.copies());
                 half.replaceAll((n, c) -> new StreamGroup.Copy(c.last() / 2));
                 halfRestored.add(action.stream());
-                become(changed(new StreamGroup(s.id(), s.replicas(), s.tags(), half, null, true, s.change())));
-                point();
+                setWorld(withStream(new StreamGroup(s.id(), s.replicas(), s.tags(), half, null, true, s.change())));
+                passKillPoint();
             }
             halfRestored.remove(action.stream());
-            made.put(action.stream(), nanos + LISTING.toNanos());
-            become(whole.world());
+            listedFromNanos.put(action.stream(), nanos + LISTING_DELAY.toNanos());
+            setWorld(restored.world());
             acknowledged.put(action.stream(), action.backup().lastSequence());
-            return loses(Fault.REPLIES_ARE_LOST, "restore")
+            return isLostOnce(Fault.REPLIES_ARE_LOST, "restore")
                     ? Call.Reply.passing("no answer")
                     : Call.Reply.good("restored");
         });
     }
 
-    /** With a stream of which nobody has a copy, which is about to be made. */
+    /** Returns the world with a stream that is about to be created, and has no replica yet. */
     private World with(StreamId id, int replicas) {
-        return changed(new StreamGroup(id, replicas, List.of(), new TreeMap<>(), null, false, StreamGroup.Change.NONE));
+        return withStream(
+                new StreamGroup(id, replicas, List.of(), new TreeMap<>(), null, false, StreamGroup.Change.NONE));
     }
 
-    private final class Api implements ClusterQuery {
+    private final class SimulatedApi implements ClusterQuery {
         private final String account;
 
-        Api(String account) {
+        SimulatedApi(String account) {
             this.account = account;
         }
 
@@ -790,12 +796,12 @@ public final class SimulatedCluster implements Cluster, Clock {
         public List<String> askAll(String subject, String payload, Duration quiet, Duration deadline) {
             int quorum = json(payload).path("quorum_needed").asInt();
             return call(subject + " " + payload, () -> {
-                if (loses(Fault.REQUESTS_ARE_LOST, subject)) {
+                if (isLostOnce(Fault.REQUESTS_ARE_LOST, subject)) {
                     return List.of();
                 }
-                Outcome outcome = happen(new RescueQuorum(quorum));
-                rescued = nanos;
-                if (loses(Fault.REPLIES_ARE_LOST, subject)) {
+                Outcome outcome = applyEffects(new RescueQuorum(quorum));
+                rescueNanos = nanos;
+                if (isLostOnce(Fault.REPLIES_ARE_LOST, subject)) {
                     return List.of();
                 }
                 return world.here().stream()
@@ -808,124 +814,122 @@ public final class SimulatedCluster implements Cluster, Clock {
 
         @Override
         public Reply ask(String subject, String payload, Duration deadline) {
-            if (subject.startsWith(INFO)) { // changes nothing
-                return world.streams().containsKey(new StreamId(account, subject.substring(INFO.length())))
-                        ? new Reply.Answer("{\"config\":{\"name\":\"" + subject.substring(INFO.length()) + "\"}}")
-                        : missing();
+            if (subject.startsWith(STREAM_INFO_PREFIX)) { // changes nothing
+                return world.streams()
+                                .containsKey(new StreamId(account, subject.substring(STREAM_INFO_PREFIX.length())))
+                        ? new Reply.Answer(
+                                "{\"config\":{\"name\":\"" + subject.substring(STREAM_INFO_PREFIX.length()) + "\"}}")
+                        : streamNotFound();
             }
-            String what = subject + (payload.isEmpty() ? "" : " " + brief(payload));
+            String what = subject + (payload.isEmpty() ? "" : " " + summarize(payload));
             return call(what, () -> {
-                if (loses(Fault.REQUESTS_ARE_LOST, what)) {
+                if (isLostOnce(Fault.REQUESTS_ARE_LOST, what)) {
                     return new Reply.TimedOut();
                 }
                 Optional<String> intercepted = intercept.apply(subject, payload);
-                counted += intercepted.isPresent() ? 1 : 0;
-                Reply reply = intercepted.isPresent() ? new Reply.Answer(intercepted.get()) : replied(subject, payload);
-                return loses(Fault.REPLIES_ARE_LOST, what) ? new Reply.TimedOut() : reply;
+                stateChanges += intercepted.isPresent() ? 1 : 0;
+                Reply reply = intercepted.isPresent() ? new Reply.Answer(intercepted.get()) : respond(subject, payload);
+                return isLostOnce(Fault.REPLIES_ARE_LOST, what) ? new Reply.TimedOut() : reply;
             });
         }
 
-        private Reply replied(String subject, String payload) {
+        private Reply respond(String subject, String payload) {
             JsonNode json = json(payload);
             int last = subject.lastIndexOf('.');
             String name = subject.substring(last + 1);
             var stream = new StreamId(account, name);
-            Matcher reload = RELOAD.matcher(subject);
+            Matcher reload = RELOAD_SUBJECT.matcher(subject);
             if (reload.matches()) {
-                return reloaded(reload.group(1));
+                return reload(reload.group(1));
             }
             if (subject.equals("$JS.API.SERVER.REMOVE")) {
-                return removed(json.path("peer").asText(), json.path("peer_id").asText());
+                return removeServer(
+                        json.path("peer").asText(), json.path("peer_id").asText());
             }
             if (subject.equals("$JS.API.META.LEADER.STEPDOWN")) {
-                return reply(happen(new MoveMetaLeader(
-                        next(json, world.meta().leader(), world.meta().informed()))));
+                return reply(applyEffects(new MoveMetaLeader(chooseNextLeader(
+                        json, world.meta().leader(), world.meta().informed()))));
             }
-            StreamGroup there = world.streams().get(stream);
-            if (subject.startsWith("$JS.API.STREAM.UPDATE.") && json.has(EDITED)) {
+            StreamGroup existing = world.streams().get(stream);
+            if (subject.startsWith("$JS.API.STREAM.UPDATE.") && json.has(EDITED_SETTING)) {
                 edited.put(stream, json.toString());
             }
             return switch (subject.substring(0, last)) {
-                case "$JS.API.STREAM.UPDATE" ->
-                    reply(happen(
-                            json.has("num_replicas")
-                                    ? new ScaleStream(
-                                            stream, json.path("num_replicas").asInt())
-                                    : json.has(EDITED)
-                                            ? new EditStream(stream, List.of(EDITED))
-                                            : new MoveStream(stream, tags(json))));
+                case "$JS.API.STREAM.UPDATE" -> reply(applyEffects(updateAction(stream, json)));
                 case "$JS.API.STREAM.LEADER.STEPDOWN" ->
-                    there == null
-                            ? missing()
-                            : reply(happen(new MoveStreamLeader(stream, next(json, there.leader(), current(there)))));
+                    existing == null
+                            ? streamNotFound()
+                            : reply(applyEffects(new MoveStreamLeader(
+                                    stream, chooseNextLeader(json, existing.leader(), currentReplicas(existing)))));
                 case "$JS.API.STREAM.PEER.REMOVE" ->
-                    left(stream, json.path("peer").asText());
-                case "$JS.API.STREAM.DELETE" -> there == null ? missing() : deleted(there);
-                case "$JS.API.STREAM.CREATE" -> there == null ? created(stream, json) : new Reply.Answer("{}");
+                    removeStreamPeer(stream, json.path("peer").asText());
+                case "$JS.API.STREAM.DELETE" -> existing == null ? streamNotFound() : deleteStream(existing);
+                case "$JS.API.STREAM.CREATE" -> existing == null ? createStream(stream, json) : new Reply.Answer("{}");
                 default -> throw new IllegalArgumentException(subject);
             };
         }
 
-        private Reply reloaded(String id) {
+        private Reply reload(String id) {
             if (reloadFault != null) {
                 return new Reply.Answer(error(reloadFault));
             }
-            ServerName server = seen().servers().stream()
+            ServerName server = currentSnapshot().servers().stream()
                     .filter(s -> s.now().id().equals(id))
                     .map(ServerState::name)
                     .findFirst()
                     .orElseThrow();
-            return reply(happen(new ConfigureServer(server, Objects.requireNonNull(written.get(server)), false)));
+            return reply(applyEffects(new ConfigureServer(server, Objects.requireNonNull(written.get(server)), false)));
         }
 
-        private Reply removed(String name, String id) {
+        private Reply removeServer(String name, String id) {
             boolean member = world.meta().peers().stream()
                     .anyMatch(p -> name.isEmpty() ? id.equals(peerId(p)) : name.equals(p.text()));
             if (!member && fault == Fault.A_REMOVAL_TAKES_ANOTHER) {
-                return reply(happen(new RemovePeer(world.meta().peers().last())));
+                return reply(applyEffects(new RemovePeer(world.meta().peers().last())));
             }
             if (!member && world.meta().leader() != null) {
                 return new Reply.Answer(error("no member (400/10044)"));
             }
-            return reply(happen(name.isEmpty() ? new RemovePeerId(id) : new RemovePeer(new ServerName(name))));
+            return reply(applyEffects(name.isEmpty() ? new RemovePeerId(id) : new RemovePeer(new ServerName(name))));
         }
 
-        private Reply left(StreamId stream, String nameOrId) {
-            StreamGroup there = world.streams().get(stream);
+        private Reply removeStreamPeer(StreamId stream, String nameOrId) {
+            StreamGroup existing = world.streams().get(stream);
             boolean byId = ServerFact.STREAM_PEER_REMOVED_BY_ID.isTrueFor(world.version());
-            Optional<ServerName> member = there == null
+            Optional<ServerName> member = existing == null
                     ? Optional.empty()
-                    : there.copies().keySet().stream()
+                    : existing.copies().keySet().stream()
                             .filter(n -> nameOrId.equals(n.text()) || (byId && nameOrId.equals(peerId(n))))
                             .findFirst();
             return member.isEmpty()
                     ? new Reply.Answer(error("peer not a member (400/10040)"))
-                    : reply(happen(new RemoveStreamPeer(stream, peerId(member.get()), member.get())));
+                    : reply(applyEffects(new RemoveStreamPeer(stream, peerId(member.get()), member.get())));
         }
 
-        /** Of a stream without a copy nobody is there to say so. */
-        private Reply deleted(StreamGroup there) {
+        /** Deleting a stream without a reachable replica gets no response. */
+        private Reply deleteStream(StreamGroup existing) {
             if (world.meta().leader() == null) {
                 return new Reply.Answer(error("no leader (503/10008)"));
             }
-            if (held(there) > 0 && !halfRestored.remove(there.id())) {
-                harm.add(there.id() + " was deleted, and " + held(there) + " messages with it");
+            if (highestReachableSequence(existing) > 0 && !halfRestored.remove(existing.id())) {
+                harm.add(existing.id() + " was deleted, and " + highestReachableSequence(existing)
+                        + " messages with it");
             }
-            boolean copied =
-                    there.copies().keySet().stream().anyMatch(c -> world.here().contains(c));
+            boolean copied = existing.copies().keySet().stream()
+                    .anyMatch(c -> world.here().contains(c));
             var rest = new TreeMap<>(world.streams());
-            rest.remove(there.id());
-            acknowledged.remove(there.id());
-            become(with(rest));
+            rest.remove(existing.id());
+            acknowledged.remove(existing.id());
+            setWorld(with(rest));
             return copied ? new Reply.Answer("{}") : new Reply.TimedOut();
         }
 
-        private Reply created(StreamId stream, JsonNode json) {
+        private Reply createStream(StreamId stream, JsonNode json) {
             World without = world;
             World with = with(stream, json.path("num_replicas").asInt());
             Outcome outcome = Effects.of(new RecreateStream(stream, tags(json)), with);
-            become(outcome.fine() ? outcome.world() : without);
-            made.put(stream, nanos + LISTING.toNanos());
+            setWorld(outcome.fine() ? outcome.world() : without);
+            listedFromNanos.put(stream, nanos + LISTING_DELAY.toNanos());
             String origin = json.path("mirror").path("name").asText();
             if (!origin.isEmpty()) {
                 mirrors.put(stream, origin);
@@ -933,8 +937,9 @@ public final class SimulatedCluster implements Cluster, Clock {
             return reply(outcome);
         }
 
-        /** Who leads next: the one that is asked for, else another one, in turn. */
-        private List<ServerName> next(JsonNode json, @Nullable ServerName leader, Collection<ServerName> others) {
+        /** Chooses the requested successor, or else the next peer by name. */
+        private List<ServerName> chooseNextLeader(
+                JsonNode json, @Nullable ServerName leader, Collection<ServerName> others) {
             String preferred = json.path("placement").path("preferred").asText();
             if (!preferred.isEmpty()) {
                 return List.of(new ServerName(preferred));
@@ -950,9 +955,9 @@ public final class SimulatedCluster implements Cluster, Clock {
                     .orElse(able.stream().limit(1).toList());
         }
 
-        private List<ServerName> current(StreamGroup s) {
+        private List<ServerName> currentReplicas(StreamGroup s) {
             return s.copies().keySet().stream()
-                    .filter(n -> Objects.requireNonNull(s.copies().get(n)).last() == held(s))
+                    .filter(n -> Objects.requireNonNull(s.copies().get(n)).last() == highestReachableSequence(s))
                     .toList();
         }
 
@@ -965,7 +970,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         return label.startsWith("(peer ") ? label.substring(6, label.length() - 1) : name.peerId();
     }
 
-    private static ClusterQuery.Reply missing() {
+    private static ClusterQuery.Reply streamNotFound() {
         return new ClusterQuery.Reply.Answer(error("stream not found (404/10059)"));
     }
 
@@ -976,7 +981,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     private static String error(String reason) {
-        Matcher code = CODE.matcher(reason);
+        Matcher code = ERROR_CODE.matcher(reason);
         boolean found = code.find();
         return JSON.createObjectNode()
                 .set(
@@ -1002,13 +1007,25 @@ public final class SimulatedCluster implements Cluster, Clock {
                 .toList();
     }
 
-    /** Of a configuration only the placement is worth reading. */
-    private static String brief(String payload) {
+    /** Shortens a stream configuration in the log to the setting that the request changes. */
+    private static String summarize(String payload) {
         JsonNode json = json(payload);
-        return json.has("num_replicas") && !json.has("subjects")
-                ? "replicas " + json.path("num_replicas").asInt()
-                : json.has(EDITED)
-                        ? EDITED + " " + json.path(EDITED)
-                        : json.has("name") ? "placement " + tags(json) : payload;
+        if (json.has("num_replicas") && !json.has("subjects")) {
+            return "replicas " + json.path("num_replicas").asInt();
+        }
+        if (json.has(EDITED_SETTING)) {
+            return EDITED_SETTING + " " + json.path(EDITED_SETTING);
+        }
+        return json.has("name") ? "placement " + tags(json) : payload;
+    }
+
+    /** Returns the action that a stream update amounts to. */
+    private static Action updateAction(StreamId stream, JsonNode config) {
+        if (config.has("num_replicas")) {
+            return new ScaleStream(stream, config.path("num_replicas").asInt());
+        }
+        return config.has(EDITED_SETTING)
+                ? new EditStream(stream, List.of(EDITED_SETTING))
+                : new MoveStream(stream, tags(config));
     }
 }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A plan that the engine carries out on the simulated cluster that it was made for. */
+/** Applies a plan with the engine to the simulated cluster that it was created for, in one run or several. */
 final class SimulatedRun {
     private final PlannedScenario scenario;
     private final SimulatedCluster cluster;
@@ -30,15 +30,13 @@ final class SimulatedRun {
     /** Whether servers report digests that prove their configurations. */
     boolean confirmsConfigurations = true;
 
-    /** What the invariants say in the end; none to judge the cluster as {@code apply} does. */
+    /** The violations that the final verification reports; null to verify the cluster as {@code apply} does. */
     @Nullable
-    List<String> found;
+    List<String> reportedViolations;
 
-    /** What the operator was told. */
-    final List<String> said = new ArrayList<>();
+    final List<String> printedLines = new ArrayList<>();
 
-    /** What the run waited for. */
-    final List<String> waited = new ArrayList<>();
+    final List<String> waitMessages = new ArrayList<>();
 
     Recorder recorder;
 
@@ -60,19 +58,19 @@ final class SimulatedRun {
         return cluster;
     }
 
-    /** Applies the plan, and kills the run at its point of this number, unless it ends before. */
-    void cutAt(int point) throws ApplyFailure, RecorderFault {
-        cluster.cutAt(point);
+    /** Applies the plan, and kills the run at the given kill point unless it ends first. */
+    void killAt(int point) throws ApplyFailure, RecorderFault {
+        cluster.killAt(point);
         try {
             apply();
-        } catch (SimulatedCluster.Cut e) {
-            return; // as it should be
+        } catch (SimulatedCluster.KilledException e) {
+            return; // the expected end of a killed run
         }
     }
 
     /** Replaces the journal by what a fresh runner reconstructs from the cluster. */
     void loseJournal() throws QueryFault {
-        cluster.cutAt(Integer.MAX_VALUE);
+        cluster.killAt(Integer.MAX_VALUE);
         cluster.journal.clear();
         cluster.journal.addAll(ObservedProgress.reconstruct(
                 scenario.plan(), scenario.topology().backbone(), cluster.look(), endCheck(), cluster.now()));
@@ -92,11 +90,11 @@ final class SimulatedRun {
                 || !(Planner.plan(input, scenario.plan().scenario()) instanceof PlanResult.NothingToDo);
     }
 
-    /** Applies the plan with the journal of all runs before, to its end. */
-    void toTheEnd() throws ApplyFailure, RecorderFault {
-        cluster.cutAt(Integer.MAX_VALUE);
+    /** Resumes the plan from the journal, runs it to its end, and lets the cluster settle. */
+    void runToEnd() throws ApplyFailure, RecorderFault {
+        cluster.killAt(Integer.MAX_VALUE);
         apply();
-        cluster.rest(Duration.ofMinutes(10));
+        cluster.passTime(Duration.ofMinutes(10));
     }
 
     private void apply() throws ApplyFailure, RecorderFault {
@@ -105,8 +103,8 @@ final class SimulatedRun {
         }
     }
 
-    /** One run, with the journal of all runs before, until this step is done. */
-    void until(String step) throws ApplyFailure, RecorderFault {
+    /** Resumes the plan from the journal, and pauses after the given step. */
+    void runUntil(String step) throws ApplyFailure, RecorderFault {
         var last = new StepId(step);
         assertThat(apply(last)).isEqualTo(new Engine.End.Paused(last));
     }
@@ -126,12 +124,12 @@ final class SimulatedRun {
                 new ProgressListener() {
                     @Override
                     public void say(String line) {
-                        said.add(line);
+                        printedLines.add(line);
                     }
 
                     @Override
                     public void waits(String what) {
-                        waited.add(what);
+                        waitMessages.add(what);
                     }
                 },
                 endCheck(),
@@ -144,42 +142,43 @@ final class SimulatedRun {
         return new EndCheck() {
             @Override
             public List<String> broken(
-                    ClusterSnapshot now, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
-                return judge(now, earlier, without);
+                    ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
+                return findViolations(snapshot, earlier, without);
             }
 
             @Override
-            public boolean confirms(ServerName server, ClusterSnapshot now) {
+            public boolean confirms(ServerName server, ClusterSnapshot snapshot) {
                 return confirmsConfigurations;
             }
         };
     }
 
-    private List<String> judge(ClusterSnapshot now, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
-        if (found != null) {
-            return found;
+    private List<String> findViolations(
+            ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
+        if (reportedViolations != null) {
+            return reportedViolations;
         }
         return new PlannedEnd(scenario.topology(), scenario.plan())
-                .broken(now, earlier, without).stream()
-                        .filter(b -> !b.startsWith("IV107")) // the topology of these tests declares one release
+                .broken(snapshot, earlier, without).stream()
+                        .filter(b -> !b.startsWith("IV107")) // the topology of these tests declares one version
                         .toList();
     }
 
     /** The steps that are done, in the order in which they ended. */
-    List<String> done() {
+    List<String> doneSteps() {
         return cluster.journal.stream()
                 .filter(e -> e instanceof Entry.Done)
                 .map(e -> ((Entry.Done) e).step().text())
                 .toList();
     }
 
-    /** What the run told in the end not to be as it should. */
-    List<String> broken() {
+    /** The violations that the finished run reported. */
+    List<String> violations() {
         return Progress.of(cluster.journal).finished().orElseThrow().broken();
     }
 
-    /** The cluster in the end; who leads is left out, since any of them may. */
-    String state() {
+    /** Describes the cluster without its leaders, which differ between equally correct runs. */
+    String finalState() {
         return WorldText.of(cluster.world()).replace("*", "").replaceAll("led by \\w+", "led");
     }
 }

@@ -12,7 +12,7 @@ import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import org.junit.jupiter.api.Test;
 
-/** What is said of a plan that no longer fits. */
+/** The differences that are reported between an approved plan and the plan that would be created now. */
 class StalenessTest {
     private static final ClusterSnapshot NOW = LostSite.of("2.10.27").look();
     private static final String[] ALL = {"emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3"};
@@ -22,7 +22,7 @@ class StalenessTest {
     }
 
     @Test
-    void messagesThatArriveMakeNoPlanStale() {
+    void newMessagesDoNotMakeAPlanStale() {
         World later = LostSite.of("2.10.27");
         later.stream("em2").messages.replaceAll((server, n) -> n + 100);
 
@@ -31,7 +31,7 @@ class StalenessTest {
     }
 
     @Test
-    void aStepThatSomebodyDidByHandMakesNoPlanStale() {
+    void aStepDoneManuallyDoesNotMakeAPlanStale() {
         World later = LostSite.of("2.10.27").counting(6, ALL).joined("emea_4").claimedBy("emea_1");
         Plan now = plan(later);
 
@@ -43,7 +43,7 @@ class StalenessTest {
     }
 
     @Test
-    void anotherStreamIsNamed() {
+    void anAddedOrRemovedStreamIsADifference() {
         World later = LostSite.of("2.10.27");
         var more = new World.Stream("emea_1", "us_1", "us_2");
         more.leader = null;
@@ -59,7 +59,7 @@ class StalenessTest {
     }
 
     @Test
-    void aCopyThatIsGoneIsNamed() {
+    void aLostReplicaIsADifference() {
         World later = LostSite.of("2.10.27");
         later.stream("em2").messages.remove("emea_3");
 
@@ -68,9 +68,9 @@ class StalenessTest {
                         assertThat(s).startsWith("the stream `APP/em2` has its copies now on `emea_2` instead of"));
     }
 
-    /** Only a leader lists it, if only one that lost its followers and names itself for a while. */
+    /** Only a meta leader lists such a stream, including one that has lost its followers and has not noticed yet. */
     @Test
-    void whatNobodyHoldsAndNobodyListsAnyMoreIsNoDifference() {
+    void aStreamWithoutReplicasThatIsNoLongerListedIsNoDifference() {
         World early = LostSite.of("2.10.27");
         World.Stream gone = new World.Stream("us_1", "us_2", "us_3");
         gone.leader = null;
@@ -82,7 +82,7 @@ class StalenessTest {
     }
 
     @Test
-    void aRiskThatWasPlayedDownIsNamed() {
+    void aGreaterRiskThanApprovedIsADifference() {
         Plan plan = LostSite.recover("2.10.27");
         var steps = plan.steps().stream()
                 .map(s -> s.risk() == Risk.IRREVERSIBLE
@@ -116,7 +116,7 @@ class StalenessTest {
     }
 
     @Test
-    void anotherVersionIsAnotherPlan() {
+    void anotherServerVersionIsADifference() {
         assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), LostSite.recover("2.15.1"), NOW))
                 .contains("the oldest nats-server that answers is now 2.15.1 instead of 2.10.27");
     }

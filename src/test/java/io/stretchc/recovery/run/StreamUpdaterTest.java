@@ -26,7 +26,7 @@ class StreamUpdaterTest {
     }
 
     @Test
-    void whatChangedSinceTheObservationIsKept() throws QueryFault {
+    void anUpdateKeepsSettingsThatChangedSinceTheSnapshot() throws QueryFault {
         var account = new ScriptedAccount("{\"config\":{\"max_msgs\":10,\"description\":\"new\"}}");
 
         assertThat(edit(account, RAISE).good()).isTrue();
@@ -36,7 +36,7 @@ class StreamUpdaterTest {
     }
 
     @Test
-    void aThirdValueIsRefusedAtTheStep() throws QueryFault {
+    void anEditRefusesAValueThatIsNeitherTheOldNorTheNewOne() throws QueryFault {
         var account = new ScriptedAccount("{\"config\":{\"max_msgs\":50}}");
 
         Call.Reply reply = edit(account, RAISE);

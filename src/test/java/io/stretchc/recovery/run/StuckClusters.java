@@ -53,9 +53,9 @@ final class StuckClusters {
             case RESCALE_CONSUMER -> stuckConsumer(3, List.of("emea_1", "emea_2", "emea_3"));
             case RECREATE_CONSUMER -> stuckConsumer(1, List.of("us_2", "emea_3"));
             case CANCEL_MOVE -> moveTowardsTheLostSite();
-            case REPEAT_REMOVAL -> afterStep("recover", "2.11.17", "remove-us_1", cluster -> cluster.takesBack("us_1"));
+            case REPEAT_REMOVAL -> afterStep("recover", "2.11.17", "remove-us_1", cluster -> cluster.rejoin("us_1"));
             case REPEAT_RESCUE ->
-                afterStep("recover", "2.15.3", "await-leader", cluster -> cluster.rest(Duration.ofMinutes(10)));
+                afterStep("recover", "2.15.3", "await-leader", cluster -> cluster.passTime(Duration.ofMinutes(10)));
             case REPEAT_LEADER_MOVE ->
                 afterStep("readmit", "2.10.27", "lead-meta-emea_2", cluster -> cluster.elects("emea_3"));
         };
@@ -64,7 +64,7 @@ final class StuckClusters {
     private static Stuck afterStep(String scenario, String version, String step, Consumer<SimulatedCluster> event)
             throws Exception {
         var run = SimulatedRun.of(scenario, version);
-        run.until(step);
+        run.runUntil(step);
         event.accept(run.cluster());
         return new Stuck(run, () -> true);
     }
@@ -72,7 +72,7 @@ final class StuckClusters {
     private static Stuck arbiterThatBringsNoLeader() {
         var run = SimulatedRun.of("recover", "2.10.27");
         BooleanSupplier hasRestarted = () -> run.cluster().completedRestarts > 0;
-        run.cluster().shows = snapshot -> hasRestarted.getAsBoolean()
+        run.cluster().snapshotFilter = snapshot -> hasRestarted.getAsBoolean()
                 ? snapshot
                 : snapshot.with(
                         snapshot.servers(),
@@ -88,14 +88,14 @@ final class StuckClusters {
                 .filter(step -> step.action().restarts() != null)
                 .findFirst()
                 .orElseThrow();
-        run.until(first.id().text());
+        run.runUntil(first.id().text());
         ServerName upgraded = Objects.requireNonNull(first.action().restarts());
         int earlierCalls = run.cluster().calls().size();
         BooleanSupplier hasNewLeader = () -> run.cluster().journal.stream().anyMatch(Entry.RepairCall.class::isInstance)
                 && run.cluster().calls().stream()
                         .skip(earlierCalls)
                         .anyMatch(call -> call.startsWith("$JS.API.STREAM.LEADER.STEPDOWN."));
-        run.cluster().shows = snapshot -> hasNewLeader.getAsBoolean()
+        run.cluster().snapshotFilter = snapshot -> hasNewLeader.getAsBoolean()
                 ? snapshot
                 : snapshot.replacing(
                         (group, peer) -> !group.stream().isEmpty() && peer.is(upgraded) ? peer.keepingUp(false) : peer);
@@ -104,7 +104,7 @@ final class StuckClusters {
 
     private static SimulatedRun runAwaitingFoo() throws Exception {
         var run = SimulatedRun.of("recover", "2.15.1");
-        run.until("move-APP-foo");
+        run.runUntil("move-APP-foo");
         return run;
     }
 
@@ -114,7 +114,7 @@ final class StuckClusters {
         var isCured = new AtomicBoolean();
         run.cluster().intercept = (subject, payload) ->
                 subject.equals(cure) && !isCured.getAndSet(true) ? Optional.of(SUCCESS) : Optional.empty();
-        run.cluster().shows = snapshot -> isCured.get() ? snapshot : withFoo(snapshot, symptom);
+        run.cluster().snapshotFilter = snapshot -> isCured.get() ? snapshot : withFoo(snapshot, symptom);
         return new Stuck(run, isCured::get);
     }
 
@@ -130,7 +130,7 @@ final class StuckClusters {
             requestedReplicas.add(ParsedStreamConfig.parse(payload).replicas());
             return Optional.of(SUCCESS);
         };
-        run.cluster().shows = snapshot -> isRepaired.getAsBoolean()
+        run.cluster().snapshotFilter = snapshot -> isRepaired.getAsBoolean()
                 ? snapshot
                 : withFoo(snapshot, stream -> {
                     StreamState degraded = withoutOneFollower(stream);
@@ -144,11 +144,14 @@ final class StuckClusters {
         SimulatedRun run = runAwaitingFoo();
         var consumer = new StuckConsumer(replicas, peers);
         run.cluster().intercept = consumer::respond;
-        run.cluster().shows = snapshot -> withFoo(snapshot, consumer::addTo);
+        run.cluster().snapshotFilter = snapshot -> withFoo(snapshot, consumer::addTo);
         return new Stuck(run, consumer::isHealthy);
     }
 
-    /** A consumer that blocks its stream until it is deleted or scaled down. From then on only a repair knows its config. */
+    /**
+     * A consumer that blocks its stream until it is deleted or scaled down. From then on only a repair knows its
+     * config.
+     */
     private static final class StuckConsumer {
         private final int originalReplicas;
         private final List<String> peers;
@@ -208,10 +211,12 @@ final class StuckClusters {
         }
     }
 
-    /** The stream was being moved from the surviving site to the lost one, and rejects updates until that is cancelled. */
+    /**
+     * The stream was being moved from the surviving site to the lost one, and rejects updates until that is cancelled.
+     */
     private static Stuck moveTowardsTheLostSite() throws Exception {
         var run = SimulatedRun.of("recover", "2.10.27");
-        run.until("await-leader");
+        run.runUntil("await-leader");
         var isCancelled = new AtomicBoolean();
         run.cluster().intercept = (subject, payload) -> {
             if (subject.equals("$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.APP.foo")) {
@@ -226,7 +231,7 @@ final class StuckClusters {
         List<Member> peers = Stream.of("emea_1", "emea_2", "emea_3", "us_1", "us_2")
                 .map(StuckClusters::currentPeer)
                 .toList();
-        run.cluster().shows = snapshot -> isCancelled.get()
+        run.cluster().snapshotFilter = snapshot -> isCancelled.get()
                 ? snapshot
                 : withFoo(
                         snapshot,

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A simulated cluster in a few lines, one for each server, the meta group and each stream. */
+/** Formats a simulated cluster with one line for each server, the meta group and each stream. */
 final class WorldText {
     private WorldText() {}
 
-    /** All of it; a star marks leaders. */
+    /** Describes the cluster; a star marks a stream's leader. */
     static String of(World world) {
         var lines = new ArrayList<String>();
         for (Node n : world.nodes().values()) {
@@ -36,13 +36,13 @@ final class WorldText {
                         : ", quorum lowered to "
                                 + meta.rescue().values().iterator().next())
                 + ": " + meta.peers().stream().map(ServerName::text).collect(Collectors.joining(" ")));
-        world.streams().values().forEach(s -> lines.add(stream(s)));
+        world.streams().values().forEach(s -> lines.add(describeStream(s)));
         return String.join("\n", lines) + "\n";
     }
 
-    private static String stream(StreamGroup s) {
-        String copies = s.copies().entrySet().stream()
-                .map(e -> e.getKey() + (e.getKey().equals(s.leader()) ? "*" : "") + "=" + last(e.getValue()))
+    private static String describeStream(StreamGroup s) {
+        String replicas = s.copies().entrySet().stream()
+                .map(e -> e.getKey() + (e.getKey().equals(s.leader()) ? "*" : "") + "=" + lastSequence(e.getValue()))
                 .collect(Collectors.joining(" "));
         return String.format(
                         Locale.ROOT,
@@ -50,16 +50,19 @@ final class WorldText {
                         s.id().name(),
                         s.replicas(),
                         s.tags().isEmpty() ? "anywhere" : String.join(" ", s.tags()),
-                        copies)
+                        replicas)
                 .stripTrailing();
     }
 
-    private static String last(StreamGroup.Copy copy) {
-        return copy.equals(StreamGroup.Copy.UNSEEN) ? "?" : copy.last() < 0 ? "empty" : Long.toString(copy.last());
+    private static String lastSequence(StreamGroup.Copy replica) {
+        if (replica.equals(StreamGroup.Copy.UNSEEN)) {
+            return "?";
+        }
+        return replica.last() < 0 ? "empty" : Long.toString(replica.last());
     }
 
-    /** What is different in the second one, a line each, indented. */
-    static String changes(World before, World after) {
+    /** Describes what changed, with one indented line for each server, group or stream. */
+    static String describeChanges(World before, World after) {
         List<String> old = of(before).lines().toList();
         List<String> fresh = of(after).lines().toList();
         var changes = new ArrayList<>(fresh);
