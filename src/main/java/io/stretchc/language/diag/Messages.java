@@ -6,166 +6,171 @@ import io.stretchc.platform.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats text that a user wrote for a message: in backticks, on one line, of limited length, without control
- * characters.
+ * Formats messages and the untrusted values in them. A sanitized value fits on one line, has a limited length and no
+ * control characters, and is replaced if it looks like a secret.
  */
 public final class Messages {
-    private static final int LONGEST = 80;
-    private static final int LONGEST_SENTENCE = 400;
-    private static final Pattern LINE_END = Pattern.compile("(?<!\n)\n(?!\n)");
-    private static final Pattern CHOICE = Pattern.compile("\\[([^|\\]]*)\\|([^|\\]]*)]");
+    private static final int MAX_VALUE_LENGTH = 80;
+    private static final int MAX_SENTENCE_LENGTH = 400;
+    private static final int MAX_LIST_SIZE = 8;
+    private static final int ABBREVIATED_LIST_SIZE = 6;
+    private static final String SECRET_PLACEHOLDER = "(a secret, not shown)";
+    private static final String PLACEHOLDER = "%s";
+    private static final Pattern SINGLE_LINE_BREAK = Pattern.compile("(?<!\n)\n(?!\n)");
+    private static final Pattern SINGULAR_OR_PLURAL = Pattern.compile("\\[([^|\\]]*)\\|([^|\\]]*)]");
 
     private Messages() {}
 
-    /** The value in backticks. */
+    /** Returns the sanitized value in backticks. */
     public static String of(Object value) {
         return "`" + plain(value.toString()) + "`";
     }
 
-    /**
-     * Several values in backticks, joined by commas. A long list is cut and ends with the number of values left out.
-     */
+    /** Quotes each value and joins them with commas. A long list ends with "and N more"; an empty one is "none". */
     public static String all(Collection<?> values) {
         return values.isEmpty()
                 ? "none"
-                : some(values.stream().map(Messages::of).toList(), 8, 6);
+                : some(values.stream().map(Messages::of).toList(), MAX_LIST_SIZE, ABBREVIATED_LIST_SIZE);
     }
 
-    /**
-     * Texts joined by commas.
-     *
-     * @param most if there are more, only {@code few} are named, and the number of the others
-     */
-    public static String some(Collection<?> texts, int most, int few) {
-        int shown = texts.size() > most ? few : texts.size();
-        String joined = texts.stream().limit(shown).map(Object::toString).collect(Collectors.joining(", "));
-        return shown == texts.size() ? joined : joined + " and " + (texts.size() - shown) + " more";
+    /** Joins texts with commas. Of more than {@code maxSize}, only {@code abbreviatedSize} are listed. */
+    public static String some(Collection<?> texts, int maxSize, int abbreviatedSize) {
+        int listed = texts.size() > maxSize ? abbreviatedSize : texts.size();
+        String joined = texts.stream().limit(listed).map(Object::toString).collect(Collectors.joining(", "));
+        return listed == texts.size() ? joined : joined + " and " + (texts.size() - listed) + " more";
     }
 
-    /** The value without control characters, cut to a readable length. A secret is replaced. */
+    /** Sanitizes a value for use between backticks, so its own backticks are escaped too. */
     public static String plain(String value) {
-        return shown(value, LONGEST, true);
+        return redactAndLimit(value, MAX_VALUE_LENGTH, c -> acts(c) || c == '`');
     }
 
-    /**
-     * Like {@link #plain}, for a whole sentence that may contain a value: the limit is higher, and its backticks stay.
-     */
+    /** Sanitizes a sentence that may contain untrusted values. It may be longer than a value, and keeps backticks. */
     public static String sentence(String text) {
-        return shown(text, LONGEST_SENTENCE, false);
+        return redactAndLimit(text, MAX_SENTENCE_LENGTH, Messages::acts);
     }
 
-    /** The same, cut to so many characters. */
-    public static String shortened(String text, int longest) {
-        String shown = shown(text);
-        return shown.codePointCount(0, shown.length()) <= longest
-                ? shown
-                : shown.substring(0, shown.offsetByCodePoints(0, longest - 1)) + "…";
+    /** Escapes control characters, and cuts the result to {@code maxLength} code points. Secrets are not redacted. */
+    public static String shortened(String text, int maxLength) {
+        String escaped = shown(text);
+        return escaped.codePointCount(0, escaped.length()) <= maxLength
+                ? escaped
+                : escaped.substring(0, escaped.offsetByCodePoints(0, maxLength - 1)) + "…";
     }
 
-    /** The whole text, with characters made visible that a terminal or a text display would act on. */
+    /** Escapes the characters that a terminal would interpret. Nothing is cut or redacted. */
     public static String shown(String text) {
-        var shown = new StringBuilder();
-        text.codePoints().forEach(c -> append(shown, c, false));
-        return shown.toString();
+        return escape(text.codePoints(), Messages::acts);
     }
 
     /**
-     * A text with a value in each place {@code %s}: in backticks a value as by {@link #of}, a list as by {@link #all}. Of
-     * {@code [server|servers]}, the word stays that fits the number or the list before it. Lines are joined, and an empty
-     * line begins a new paragraph.
+     * Formats a message from a template, which is usually a text block. Lines are joined; an empty line separates
+     * paragraphs. The template may contain:
+     *
+     * <ul>
+     *   <li>{@code %s}: the next value, unchanged. A collection is listed with each element sanitized and quoted.
+     *   <li>{@code `%s`}: the next value, sanitized, between the backticks.
+     *   <li>{@code [is|are]}: a singular and a plural form. The value of the nearest {@code %s} <em>before</em> it
+     *       decides: the number 1 and a collection of one element select the singular. Every other value, even a
+     *       single name, selects the plural, and so does the absence of a preceding value.
+     *   <li>{@code %%}: a percent sign.
+     * </ul>
+     *
+     * <p>For example, {@code "%s [is|are] down"} with {@code List.of("n1")} gives "`n1` is down". Values are never
+     * interpreted as templates.
      */
     @FormatMethod
-    public static String text(@FormatString String text, @Nullable Object... values) {
-        String joined = joined(text);
-        var out = new StringBuilder();
-        boolean many = true;
-        int from = 0;
+    public static String text(@FormatString String template, @Nullable Object... values) {
+        String joined = joined(template);
+        var message = new StringBuilder();
+        @Nullable Object previousValue = null;
+        int position = 0;
         for (Object value : values) {
-            int at = joined.indexOf("%s", from);
-            out.append(chosen(joined.substring(from, at), many));
-            boolean quoted = joined.startsWith("`%s`", at - 1);
-            from = at + 2;
-            Collection<?> list = value instanceof Collection<?> all ? all : null;
-            many = list == null ? !(value instanceof Number number && number.longValue() == 1) : list.size() != 1;
-            out.append(list != null ? all(list) : quoted ? plain(String.valueOf(value)) : value);
+            int placeholder = joined.indexOf(PLACEHOLDER, position);
+            message.append(expandLiteral(joined.substring(position, placeholder), previousValue));
+            if (value instanceof Collection<?> collection) {
+                message.append(all(collection));
+            } else if (joined.startsWith("`" + PLACEHOLDER + "`", placeholder - 1)) {
+                message.append(plain(String.valueOf(value)));
+            } else {
+                message.append(value);
+            }
+            position = placeholder + PLACEHOLDER.length();
+            previousValue = value;
         }
-        return out.append(chosen(joined.substring(from), many)).toString();
+        return message.append(expandLiteral(joined.substring(position), previousValue))
+                .toString();
     }
 
-    /** A text with its lines joined, and an empty line between paragraphs. */
+    /** Joins the lines of each paragraph with spaces. Empty lines between paragraphs remain. */
     public static String joined(String text) {
-        return LINE_END.matcher(text.strip()).replaceAll(" ");
+        return SINGLE_LINE_BREAK.matcher(text.strip()).replaceAll(" ");
     }
 
-    private static String chosen(String text, boolean many) {
-        String chosen = text.indexOf('|') < 0 ? text : CHOICE.matcher(text).replaceAll(many ? "$2" : "$1");
-        return chosen.replace("%%", "%");
+    /** Expands {@code [is|are]} and {@code %%} in the part of a template that follows a value. */
+    private static String expandLiteral(String literal, @Nullable Object previousValue) {
+        String selectedGroup = isSingular(previousValue) ? "$1" : "$2";
+        return SINGULAR_OR_PLURAL.matcher(literal).replaceAll(selectedGroup).replace("%%", "%");
     }
 
-    /** A number with commas between thousands. Small ones, which are most, do without Java's formatter: it starts slowly. */
+    private static boolean isSingular(@Nullable Object value) {
+        if (value instanceof Collection<?> collection) {
+            return collection.size() == 1;
+        }
+        return value instanceof Number number && number.longValue() == 1;
+    }
+
+    /** Formats a number with commas between thousands. */
     public static String number(long number) {
-        return Math.abs(number) < 1000 ? Long.toString(number) : String.format(Locale.ROOT, "%,d", number);
+        return String.format(Locale.ROOT, "%,d", number);
     }
 
-    /** A number with what is counted, such as {@code 1 message} and {@code 3 copies}. */
-    public static String count(long number, String noun) {
-        boolean ies = noun.endsWith("y");
-        return number + " " + (number == 1 ? noun : ies ? noun.substring(0, noun.length() - 1) + "ies" : noun + "s");
+    /** Formats a count with its noun, such as {@code 1 message} or {@code 3 entries}. */
+    public static String count(long count, String noun) {
+        return count + " " + (count == 1 ? noun : pluralize(noun));
     }
 
-    /** A time in seconds, given in nanoseconds. */
+    private static String pluralize(String noun) {
+        return noun.endsWith("y") ? noun.substring(0, noun.length() - 1) + "ies" : noun + "s";
+    }
+
+    /** Formats nanoseconds as seconds with one decimal, such as {@code 1.5 s}. */
     public static String seconds(long nanos) {
         return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
 
-    /** A text in which each byte is a percent sign and two digits, except for letters, digits and these characters. */
-    public static String percent(String text, String plain) {
-        var out = new StringBuilder();
+    /** Percent-encodes each UTF-8 byte, except for ASCII letters, digits and the given characters. */
+    public static String percent(String text, String safeCharacters) {
+        var encoded = new StringBuilder();
         for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
-            boolean kept = b > 0 && (Character.isLetterOrDigit(b) || plain.indexOf(b) >= 0);
-            out.append(kept ? String.valueOf((char) b) : "%%%02X".formatted(b & 0xff));
+            boolean isSafe = b > 0 && (Character.isLetterOrDigit(b) || safeCharacters.indexOf(b) >= 0);
+            encoded.append(isSafe ? String.valueOf((char) b) : "%%%02X".formatted(b & 0xff));
         }
-        return out.toString();
+        return encoded.toString();
     }
 
-    /** Names with what they do: one of them, or more. */
-    public static String all(Collection<?> values, String one, String many) {
-        return all(values) + (values.size() == 1 ? one : many);
+    /** Lists quoted values, followed by the suffix that agrees with their number, such as " is" or " are". */
+    public static String all(Collection<?> values, String singular, String plural) {
+        return all(values) + (values.size() == 1 ? singular : plural);
     }
 
-    private static String shown(String value, int longest, boolean backticks) {
+    private static String redactAndLimit(String value, int maxLength, IntPredicate needsEscape) {
         if (Secrets.looksSecret(value)) {
-            return "(a secret, not shown)";
+            return SECRET_PLACEHOLDER;
         }
-        if (value.length() <= longest && harmless(value, backticks)) {
-            return value;
-        }
-        var text = new StringBuilder();
-        int length = value.codePointCount(0, Math.min(value.length(), 4 * longest));
-        value.codePoints().limit(longest).forEach(c -> append(text, c, backticks));
-        if (value.length() > 4 * longest || length > longest) {
-            text.append("… (").append(value.length()).append(" characters)");
-        }
-        return text.toString();
+        String escaped = escape(value.codePoints().limit(maxLength), needsEscape);
+        boolean wasCut = value.codePointCount(0, value.length()) > maxLength;
+        return wasCut ? escaped + "… (" + value.length() + " characters)" : escaped;
     }
 
-    /** Printable ASCII, as nearly every name is; other characters may be harmless too. */
-    private static boolean harmless(String value, boolean backticks) {
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            if (c < ' ' || c > '~' || (backticks && c == '`')) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Returns whether a terminal, a log or a text display would act on this character instead of showing it. */
+    /** Returns whether a terminal, log viewer or editor would interpret a code point instead of displaying it. */
     public static boolean acts(int c) {
         return switch (Character.getType(c)) {
             case Character.CONTROL,
@@ -177,19 +182,25 @@ public final class Messages {
         };
     }
 
-    private static void append(StringBuilder text, int c, boolean backticks) {
-        if (acts(c) || (backticks && c == '`')) {
-            text.append(c < 0x100 ? "\\x%02x".formatted(c) : "\\u%04x".formatted(c));
-        } else {
-            text.appendCodePoint(c);
-        }
+    private static String escape(IntStream codePoints, IntPredicate needsEscape) {
+        var escaped = new StringBuilder();
+        codePoints.forEach(codePoint -> {
+            if (!needsEscape.test(codePoint)) {
+                escaped.appendCodePoint(codePoint);
+            } else if (codePoint <= 0xff) {
+                escaped.append("\\x%02x".formatted(codePoint));
+            } else {
+                escaped.append("\\u%04x".formatted(codePoint));
+            }
+        });
+        return escaped.toString();
     }
 
-    /** A text in double quotes, as in JSON, in which every character is escaped that a terminal or an editor acts on. */
+    /** Returns a JSON string literal that also escapes the characters that a terminal would interpret. */
     public static String json(String text) {
         var quoted = new StringBuilder("\"");
         JsonText.escaped(text).codePoints().forEach(c -> {
-            if (acts(c) && c < 0x10000) {
+            if (acts(c) && Character.isBmpCodePoint(c)) {
                 quoted.append("\\u%04X".formatted(c));
             } else {
                 quoted.appendCodePoint(c);

@@ -3,7 +3,6 @@ package io.stretchc.language.diag;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,20 +44,6 @@ public record Path(@Nullable Path parent, String segment, boolean ofKey) {
         }
         Collections.reverse(result);
         return result;
-    }
-
-    // Written out, as for names: the generated ones take milliseconds to link, and every short command uses these.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Path p
-                && ofKey == p.ofKey
-                && segment.equals(p.segment)
-                && Objects.equals(parent, p.parent);
-    }
-
-    @Override
-    public int hashCode() {
-        return (31 * Objects.hashCode(parent) + segment.hashCode()) * 31 + Boolean.hashCode(ofKey);
     }
 
     /** The path as a JSON pointer (RFC 6901). */

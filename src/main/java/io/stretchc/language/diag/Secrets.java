@@ -3,35 +3,36 @@ package io.stretchc.language.diag;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Recognises text that must not be shown: nkey seeds, private keys, and credentials in addresses. */
+/** Recognizes values that must not be shown: nkey seeds, private keys, and credentials in URLs. */
 public final class Secrets {
+    private static final int MAX_KEY_LENGTH = 63;
     private static final Pattern SEED = Pattern.compile("S[UAOCNX][A-Z2-7]{56}");
     private static final Pattern PUBLIC_KEY = Pattern.compile("[A-RT-Z][A-Z2-7]{55}");
-    private static final int SEED_LENGTH = 58;
+
     private static final Pattern CREDENTIALS = Pattern.compile("://[^/@\\s]++@");
     private static final Pattern NAMED = Pattern.compile(
             "(.*_)?(password|passwd|pass|token|secret|seed|credential)s?|(prev_)?((encryption_)?key|ek)");
 
     private Secrets() {}
 
-    /** Returns whether the text itself looks like a secret. */
+    /** Returns whether the text contains a PEM block, an nkey seed, or a URL with credentials. */
     public static boolean looksSecret(String text) {
         return text.contains("-----BEGIN")
-                || (text.length() >= SEED_LENGTH && SEED.matcher(text).find())
-                || (text.contains("://") && CREDENTIALS.matcher(text).find());
+                || SEED.matcher(text).find()
+                || CREDENTIALS.matcher(text).find();
     }
 
-    /** Returns whether a value is none, whatever its name says: a public nkey, or the path of a file. */
+    /** Returns whether a value is public even if its key suggests a secret: a public nkey, or a credentials file. */
     public static boolean plainlyPublic(String key, String text) {
         boolean path =
                 key.toLowerCase(Locale.ROOT).startsWith("cred") && (text.contains("/") || text.endsWith(".creds"));
         return path || PUBLIC_KEY.matcher(text).matches();
     }
 
-    /** Returns whether a key of this name usually holds a secret. */
+    /** Returns whether a key with this name usually holds a secret. */
     public static boolean namesSecret(String key) {
         String name = key.toLowerCase(Locale.ROOT);
-        return key.length() < 64
+        return key.length() <= MAX_KEY_LENGTH
                 && !name.startsWith("max_")
                 && NAMED.matcher(name).matches();
     }

@@ -7,47 +7,95 @@ import io.stretchc.language.syntax.SourceNode.Mapping;
 import io.stretchc.language.syntax.SourceNode.Scalar;
 import io.stretchc.language.syntax.SourceNode.Sequence;
 import io.stretchc.language.topology.Bytes;
+import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one mapping, read without findings: a value of the wrong type counts as not given, and so does a text
- * longer than the schema ever allows.
+ * Lenient, typed access to the keys of one YAML mapping. A value of the wrong type counts as absent, and so does a
+ * string that is longer than the schema ever allows; the schema check reports both. Getters without a default return
+ * null for an absent value.
+ *
+ * @param node the mapping; null or any other kind of node has no keys
  */
 record Fields(@Nullable SourceNode node) {
-    /** The value of a key; null if there is none. */
+    /** Returns whether the key is written, whatever its value. */
+    boolean has(String key) {
+        return get(key) != null;
+    }
+
     @Nullable
-    SourceNode node(String key) {
+    SourceNode get(String key) {
         Entry entry = node instanceof Mapping mapping ? mapping.entry(key) : null;
         return entry == null ? null : entry.value();
     }
 
-    Fields under(String key) {
-        return new Fields(node(key));
+    SortedSet<String> keys() {
+        var keys = new TreeSet<String>();
+        entries().forEach(entry -> keys.add(entry.key().text()));
+        return Collections.unmodifiableSortedSet(keys);
     }
 
-    /** The text of a key, or what a missing one means. */
-    String text(String key, String otherwise) {
-        String text = text(key);
-        return text == null ? otherwise : text;
+    /** Returns the nested mapping under a key, which has no keys if it is absent. */
+    Fields child(String key) {
+        return new Fields(get(key));
     }
 
-    @Nullable
-    String text(String key) {
-        return node(key) instanceof Scalar s && !(s.plain() && s.text().isEmpty()) && s.readable() ? s.text() : null;
-    }
-
-    @Nullable
-    Boolean truth(String key) {
-        boolean written = node(key) instanceof Scalar s && s.kind() == ScalarKind.BOOLEAN;
-        return written ? (Boolean) "true".equals(text(key)) : null;
+    /** Reads the nested mapping under a key; returns null if it is absent. */
+    <T> @Nullable T getObject(String key, Function<Fields, T> reader) {
+        return get(key) instanceof Mapping mapping ? reader.apply(new Fields(mapping)) : null;
     }
 
     @Nullable
-    Long number(String key) {
+    String getString(String key) {
+        if (!(get(key) instanceof Scalar scalar) || !scalar.readable()) {
+            return null;
+        }
+        boolean isOmitted = scalar.plain() && scalar.text().isEmpty();
+        return isOmitted ? null : scalar.text();
+    }
+
+    String getString(String key, String defaultValue) {
+        return Objects.requireNonNullElse(getString(key), defaultValue);
+    }
+
+    /** Returns a string that the schema requires. If it is absent, the empty string lets the other checks continue. */
+    String getRequiredString(String key) {
+        return getString(key, "");
+    }
+
+    /** Wraps an optional string in a name type, such as {@code SiteName}. */
+    <T> @Nullable T getName(String key, Function<String, T> constructor) {
+        String text = getString(key);
+        return text == null ? null : constructor.apply(text);
+    }
+
+    @Nullable
+    Boolean getBoolean(String key) {
+        if (get(key) instanceof Scalar scalar && scalar.kind() == ScalarKind.BOOLEAN) {
+            return scalar.text().equals("true");
+        }
+        return null;
+    }
+
+    /** Reads a flag that is off by default. */
+    boolean isTrue(String key) {
+        return Boolean.TRUE.equals(getBoolean(key));
+    }
+
+    /** Reads a flag that is on by default. */
+    boolean isNotFalse(String key) {
+        return !Boolean.FALSE.equals(getBoolean(key));
+    }
+
+    @Nullable
+    Long getLong(String key) {
         try {
             return Long.valueOf(numberText(key));
         } catch (NumberFormatException e) {
@@ -55,33 +103,62 @@ record Fields(@Nullable SourceNode node) {
         }
     }
 
-    /** A size, as a number of bytes or with a unit. */
     @Nullable
-    Bytes bytes(String key) {
+    Integer getInteger(String key) {
+        try {
+            return Integer.valueOf(numberText(key));
+        } catch (NumberFormatException e) {
+            return null;
+        }
+    }
+
+    int getInteger(String key, int defaultValue) {
+        return Objects.requireNonNullElse(getInteger(key), defaultValue);
+    }
+
+    /** Reads a size, written as a number of bytes or with a unit. */
+    @Nullable
+    Bytes getBytes(String key) {
         return Bytes.parse(numberText(key)).orElse(null);
     }
 
+    /** Reads a list of mappings. An item of another type is read as empty, so that indices still match the file. */
+    <T> List<T> getObjects(String key, Function<Fields, T> reader) {
+        return items(key).stream().map(Fields::new).map(reader).toList();
+    }
+
+    /** Reads a list of strings. An item of another type is read as empty, so that indices still match the file. */
+    List<String> getStrings(String key) {
+        return items(key).stream()
+                .map(item -> item instanceof Scalar scalar && scalar.readable() ? scalar.text() : "")
+                .toList();
+    }
+
+    /** Reads a list of strings, and wraps each in a name type. */
+    <T> List<T> getNames(String key, Function<String, T> constructor) {
+        return getStrings(key).stream().map(constructor).toList();
+    }
+
+    /** Reads a mapping with arbitrary keys and scalar values. */
+    SortedMap<String, String> getStringMap(String key) {
+        var map = new TreeMap<String, String>();
+        for (Entry entry : child(key).entries()) {
+            if (entry.value() instanceof Scalar scalar) {
+                map.put(entry.key().text(), scalar.text());
+            }
+        }
+        return Collections.unmodifiableSortedMap(map);
+    }
+
+    private List<Entry> entries() {
+        return node instanceof Mapping mapping ? mapping.entries() : List.of();
+    }
+
+    private List<SourceNode> items(String key) {
+        return get(key) instanceof Sequence sequence ? sequence.items() : List.of();
+    }
+
     private String numberText(String key) {
-        return node(key) instanceof Scalar s && s.readable() ? s.numberText() : "";
-    }
-
-    /** The keys of the mapping. */
-    Set<String> keys() {
-        return node instanceof Mapping mapping
-                ? mapping.entries().stream().map(e -> e.key().text()).collect(Collectors.toUnmodifiableSet())
-                : Set.of();
-    }
-
-    @Nullable
-    Integer integer(String key) {
-        Long number = number(key);
-        return number == null || number != number.intValue() ? null : number.intValue();
-    }
-
-    /** The entries of a list, each also if it has the wrong type, so that paths stay correct. */
-    <T> List<T> list(String key, Function<SourceNode, T> reader) {
-        return node(key) instanceof Sequence sequence
-                ? sequence.items().stream().map(reader).toList()
-                : List.of();
+        return get(key) instanceof Scalar scalar && scalar.readable() ? scalar.numberText() : "";
     }
 }

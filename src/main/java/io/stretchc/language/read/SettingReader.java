@@ -1,6 +1,7 @@
 package io.stretchc.language.read;
 
 import io.stretchc.language.syntax.SourceNode;
+import io.stretchc.language.syntax.SourceNode.Entry;
 import io.stretchc.language.syntax.SourceNode.Mapping;
 import io.stretchc.language.syntax.SourceNode.Scalar;
 import io.stretchc.language.syntax.SourceNode.Sequence;
@@ -9,64 +10,65 @@ import io.stretchc.language.topology.Setting;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/** Reads free-form settings. */
+/** Reads the free-form nats-server settings under a key {@code extra}. */
 final class SettingReader {
-    /** Settings in which the names are those of the author, so that {@code env} can be one. */
-    private static final Set<String> OWN_NAMES = Set.of("mappings", "maps", "server_metadata", "headers");
+    /** Blocks whose keys the user chooses. In these, {@code env} is an ordinary key and not a variable reference. */
+    private static final Set<String> BLOCKS_WITH_USER_KEYS = Set.of("mappings", "maps", "server_metadata", "headers");
 
     private static final Pattern SIZE = Pattern.compile("\\d+([KMGT]|[KMGTkmgt][Ii]?[Bb])");
 
     private SettingReader() {}
 
-    /** The settings in a mapping; none in anything else. */
-    static Setting.Block block(@Nullable SourceNode node) {
-        return node instanceof Mapping m
-                ? new Setting.Block(m.entries().stream()
-                        .map(e -> new Setting.Named(
-                                e.key().text(), setting(e.key().text(), e.value())))
-                        .toList())
-                : Setting.Block.EMPTY;
+    static Setting.Block readExtra(Fields parent) {
+        return parent.get("extra") instanceof Mapping mapping ? readBlock(mapping) : Setting.Block.EMPTY;
     }
 
-    /**
-     * Reads a setting. A value that the environment of the server has, such as a secret, is given as {@code { env: NAME }}.
-     */
-    private static Setting setting(String name, SourceNode node) {
+    private static Setting.Block readBlock(Mapping mapping) {
+        return new Setting.Block(
+                mapping.entries().stream().map(SettingReader::readEntry).toList());
+    }
+
+    private static Setting.Named readEntry(Entry entry) {
+        String name = entry.key().text();
+        return new Setting.Named(name, readValue(name, entry.value()));
+    }
+
+    private static Setting readValue(String name, SourceNode node) {
         if (node instanceof Sequence sequence) {
             return new Setting.Many(
-                    sequence.items().stream().map(i -> setting(name, i)).toList());
+                    sequence.items().stream().map(item -> readValue(name, item)).toList());
         }
-        boolean reference = !OWN_NAMES.contains(name)
-                && node instanceof Mapping m
-                && m.entries().size() == 1
-                && m.entry("env") != null;
-        String variable = reference ? new Fields(node).text("env", "") : "";
-        return variable.isEmpty() ? setting(node) : new Setting.Variable(variable);
+        if (node instanceof Mapping mapping) {
+            return readVariableOrBlock(name, mapping);
+        }
+        return readScalar((Scalar) node);
     }
 
-    private static Setting setting(@Nullable SourceNode node) {
-        if (node instanceof Mapping mapping) {
-            return block(mapping);
+    /** A mapping of the form <code>{ env: NAME }</code> refers to an environment variable of the server. */
+    private static Setting readVariableOrBlock(String name, Mapping mapping) {
+        String variable = new Fields(mapping).getString("env", "");
+        if (!variable.isEmpty() && mapping.entries().size() == 1 && !BLOCKS_WITH_USER_KEYS.contains(name)) {
+            return new Setting.Variable(variable);
         }
-        if (!(node instanceof Scalar scalar)) {
-            return new Setting.Text("");
-        }
+        return readBlock(mapping);
+    }
+
+    private static Setting readScalar(Scalar scalar) {
         return switch (scalar.kind()) {
             case BOOLEAN, INTEGER, DECIMAL -> new Setting.Literal(scalar.numberText());
             case TEXT, NULL ->
-                size(scalar)
-                        .<Setting>map(b -> new Setting.Literal(Long.toString(b.count())))
+                parseSize(scalar)
+                        .<Setting>map(size -> new Setting.Literal(Long.toString(size.count())))
                         .orElseGet(() -> new Setting.Text(scalar.text()));
         };
     }
 
     /**
-     * A size such as {@code 128MB} without quotes. nats-server takes sizes as numbers only; {@code 5m} is a duration, which it
-     * takes as text.
+     * Parses an unquoted size such as {@code 128MB}, which nats-server accepts only as a number. {@code 5m} is not a
+     * size but a duration, which nats-server expects as a string.
      */
-    private static Optional<Bytes> size(Scalar scalar) {
+    private static Optional<Bytes> parseSize(Scalar scalar) {
         return scalar.plain() && SIZE.matcher(scalar.text()).matches() ? Bytes.parse(scalar.text()) : Optional.empty();
     }
 }

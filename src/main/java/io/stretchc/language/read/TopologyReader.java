@@ -1,148 +1,246 @@
 package io.stretchc.language.read;
 
 import io.stretchc.language.syntax.SourceNode;
-import io.stretchc.language.syntax.SourceNode.Entry;
-import io.stretchc.language.syntax.SourceNode.Mapping;
-import io.stretchc.language.syntax.SourceNode.Scalar;
 import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.ClusterSpec;
+import io.stretchc.language.topology.GatewaySpec;
+import io.stretchc.language.topology.LeafCluster;
+import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.language.topology.Limits;
 import io.stretchc.language.topology.Monitoring;
-import io.stretchc.language.topology.Password;
+import io.stretchc.language.topology.Placement;
+import io.stretchc.language.topology.PlacementName;
 import io.stretchc.language.topology.Ports;
+import io.stretchc.language.topology.Recovery;
 import io.stretchc.language.topology.RouteSeeds;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerSettings;
+import io.stretchc.language.topology.ServerSpec;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.language.topology.Setting;
-import io.stretchc.language.topology.StreamName;
-import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Site;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.language.topology.UniqueTag;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the topology from a source tree. It reports nothing: a value that the schema refused counts as not given,
- * lists keep their length so that paths stay correct, and a missing name is empty.
+ * Builds a {@link Topology} from a source tree. It reports nothing, since the schema check does that: an invalid value
+ * counts as absent, lists keep their length so that paths stay correct, and a missing name is empty.
  */
 public final class TopologyReader {
-    private static final int DEFAULT_SEEDS = 2;
+    private static final int DEFAULT_SEEDS_PER_SITE = 2;
 
-    private final Map<Class<?>, Function<Fields, @Nullable Object>> own = new HashMap<>();
-    private final RecordReader records = new RecordReader(own);
+    private TopologyReader() {}
 
-    private TopologyReader(@Nullable ServerVersion version) {
-        own.put(UniqueTag.class, TopologyReader::uniqueTag);
-        own.put(RouteSeeds.class, TopologyReader::routes);
-        own.put(Ports.class, TopologyReader::ports);
-        own.put(Monitoring.class, f -> new Monitoring(f.text("monitor_listen"), f.text("http_base_path")));
-        own.put(Password.class, TopologyReader::password);
-        own.put(Setting.Block.class, f -> SettingReader.block(f.node()));
-        own.put(SortedMap.class, TopologyReader::metadata);
-        own.put(Tls.class, this::tls);
-        own.put(StreamSpec.class, this::stream);
-        own.put(StreamSpec.Origin.class, this::origin);
-        if (version != null) {
-            own.put(ServerVersion.class, f -> version);
+    /**
+     * Reads the topology of a document.
+     *
+     * @param versionOverride the nats-server version to use instead of the declared one; null to use the declared one
+     */
+    public static Topology read(SourceNode root, @Nullable ServerVersion versionOverride) {
+        var fields = new Fields(root);
+        return new Topology(
+                readCluster(fields.child("cluster"), versionOverride),
+                readServerSettings(fields.child("defaults")),
+                fields.getObjects("sites", TopologyReader::readSite),
+                fields.getObjects("placements", TopologyReader::readPlacement),
+                AccessReader.read(fields),
+                fields.child("leaf_listener").getName("account", AccountName::new),
+                fields.getObjects("streams", StreamSpecReader::read),
+                fields.getObjects("leaf_clusters", TopologyReader::readLeafCluster),
+                fields.getObject("gateway", TopologyReader::readGateway),
+                readTls(fields.child("tls")),
+                readLifecycle(fields.child("lifecycle")),
+                fields.getObjects("accept", accepted -> accepted.getRequiredString("code")));
+    }
+
+    private static ClusterSpec readCluster(Fields fields, @Nullable ServerVersion versionOverride) {
+        return new ClusterSpec(
+                fields.getRequiredString("name"),
+                fields.getString("domain"),
+                versionOverride != null ? versionOverride : readVersion(fields),
+                readUniqueTag(fields),
+                readRouteSeeds(fields.child("routes")),
+                readRecovery(fields),
+                fields.getBoolean("fencing"));
+    }
+
+    /** The schema rejects the key {@code version}, but its value still serves the checks that depend on the version. */
+    private static @Nullable ServerVersion readVersion(Fields cluster) {
+        String key = cluster.has("version") ? "version" : "server_version";
+        return ServerVersion.parse(cluster.getRequiredString(key)).orElse(null);
+    }
+
+    private static UniqueTag readUniqueTag(Fields cluster) {
+        String prefix = cluster.getString("unique_tag", "unique:");
+        return switch (cluster.getString("unique_value", "server_name")) {
+            case "none" -> UniqueTag.NONE;
+            case "tags" -> new UniqueTag(prefix, /* generated= */ false);
+            default -> new UniqueTag(prefix, /* generated= */ true);
+        };
+    }
+
+    private static RouteSeeds readRouteSeeds(Fields routes) {
+        if (routes.getString("mode", "full_mesh").equals("seeds")) {
+            return new RouteSeeds(routes.getInteger("seeds_per_site", DEFAULT_SEEDS_PER_SITE));
         }
+        return new RouteSeeds(null);
     }
 
-    /** Reads the topology of a document, where the cluster may run another release than the declared one; null for that. */
-    public static Topology read(SourceNode root, @Nullable ServerVersion version) {
-        var f = new Fields(root);
-        String leafs = f.under("leaf_listener").text("account");
-        var given = new HashMap<String, @Nullable Object>();
-        given.put("leaf_account", leafs == null ? null : new AccountName(leafs));
-        given.put("accepted", f.list("accept", a -> new Fields(a).text("code", "")));
-        return new TopologyReader(version).records.read(Topology.class, f, given);
+    private static Recovery readRecovery(Fields cluster) {
+        return switch (cluster.getString("recovery", "auto")) {
+            case "arbiter" -> Recovery.ARBITER;
+            case "new_servers" -> Recovery.NEW_SERVERS;
+            case "stand_ins" -> Recovery.STAND_INS;
+            case "rescue" -> Recovery.RESCUE;
+            default -> Recovery.AUTO;
+        };
     }
 
-    private static UniqueTag uniqueTag(Fields f) {
-        String value = f.text("unique_value", "server_name");
-        return value.equals("none")
-                ? UniqueTag.NONE
-                : new UniqueTag(f.text("unique_tag", "unique:"), !value.equals("tags"));
+    private static Site readSite(Fields fields) {
+        return new Site(
+                new SiteName(fields.getRequiredString("name")),
+                fields.getString("dc"),
+                fields.getString("region"),
+                fields.isTrue("preferred_leader"),
+                readServerSettings(fields.child("defaults")),
+                fields.getObjects("servers", TopologyReader::readServer),
+                fields.getObjects("arbiters", TopologyReader::readServer),
+                fields.getObjects("stand_ins", TopologyReader::readServer),
+                fields.getInteger("replacements", 0));
     }
 
-    private static RouteSeeds routes(Fields f) {
-        Integer seeds = f.integer("seeds_per_site");
-        boolean some = f.text("mode", "full_mesh").equals("seeds");
-        return new RouteSeeds(!some ? null : seeds == null ? (Integer) DEFAULT_SEEDS : seeds);
+    /** Reads a server, an arbiter or a stand-in. A stand-in has no name of its own, but is {@code for} a server. */
+    private static ServerSpec readServer(Fields fields) {
+        return new ServerSpec(
+                new ServerName(fields.getRequiredString(fields.has("name") ? "name" : "for")),
+                fields.getInteger("generation", 0),
+                fields.getString("dc"),
+                fields.getString("region"),
+                fields.getString("unique"),
+                readServerSettings(fields));
     }
 
-    private static Ports ports(Fields f) {
-        var ports = new HashMap<String, @Nullable Integer>();
-        Ports.PURPOSES.forEach(p -> ports.put(p, f.integer(p)));
+    private static ServerSettings readServerSettings(Fields fields) {
+        return new ServerSettings(
+                fields.getString("host"),
+                fields.getString("listen"),
+                fields.getBoolean("advertise"),
+                readPorts(fields.child("ports")),
+                fields.getString("store_dir"),
+                new Monitoring(fields.getString("monitor_listen"), fields.getString("http_base_path")),
+                readLimits(fields.child("limits")),
+                fields.getBoolean("jetstream"),
+                fields.getString("sync_interval"),
+                fields.getStrings("tags"),
+                SettingReader.readExtra(fields));
+    }
+
+    private static Ports readPorts(Fields fields) {
+        var ports = new HashMap<String, Integer>();
+        for (String purpose : Ports.PURPOSES) {
+            Integer port = fields.getInteger(purpose);
+            if (port != null) {
+                ports.put(purpose, port);
+            }
+        }
         return new Ports(ports);
     }
 
-    private static @Nullable Password password(Fields f) {
-        String env = f.text("env");
-        String file = f.text("file");
-        String bcrypt = f.text("bcrypt");
-        return env != null
-                ? new Password.Environment(env)
-                : file != null ? new Password.IncludedFile(file) : bcrypt == null ? null : new Password.Bcrypt(bcrypt);
+    private static Limits readLimits(Fields fields) {
+        return new Limits(
+                fields.getBytes("max_memory_store"),
+                fields.getBytes("max_file_store"),
+                fields.getInteger("max_connections"),
+                fields.getBytes("max_payload"),
+                fields.getBytes("max_pending"));
     }
 
-    private static SortedMap<String, String> metadata(Fields f) {
-        var map = new TreeMap<String, String>();
-        for (Entry e : f.node() instanceof Mapping mapping ? mapping.entries() : List.<Entry>of()) {
-            if (e.value() instanceof Scalar s) {
-                map.put(e.key().text(), s.text());
-            }
-        }
-        return Collections.unmodifiableSortedMap(map);
+    private static Placement readPlacement(Fields fields) {
+        return new Placement(
+                new PlacementName(fields.getRequiredString("name")),
+                fields.getStrings("tags"),
+                fields.getName("preferred_site", SiteName::new),
+                fields.getNames("fallbacks", PlacementName::new));
     }
 
-    private Tls tls(Fields f) {
+    private static LeafCluster readLeafCluster(Fields fields) {
+        return new LeafCluster(
+                fields.getRequiredString("name"),
+                fields.getString("domain"),
+                readUniqueTag(fields),
+                readRouteSeeds(fields.child("routes")),
+                readServerSettings(fields.child("defaults")),
+                fields.getObjects("servers", TopologyReader::readServer),
+                AccessReader.read(fields),
+                readTls(fields.child("tls")),
+                fields.getObjects("remotes", TopologyReader::readLeafRemote));
+    }
+
+    private static LeafCluster.Remote readLeafRemote(Fields fields) {
+        return new LeafCluster.Remote(
+                new AccountName(fields.getRequiredString("account")),
+                fields.getNames("sites", SiteName::new),
+                fields.getString("nkey_file"),
+                fields.getString("creds_file"),
+                fields.isTrue("tls"));
+    }
+
+    private static GatewaySpec readGateway(Fields fields) {
+        return new GatewaySpec(
+                fields.isTrue("reject_unknown_cluster"),
+                fields.getObjects("clusters", TopologyReader::readGatewayRemote));
+    }
+
+    private static GatewaySpec.Remote readGatewayRemote(Fields fields) {
+        return new GatewaySpec.Remote(
+                fields.getRequiredString("name"),
+                fields.getStrings("hosts"),
+                fields.getObject("tls", TopologyReader::readTlsBlock));
+    }
+
+    private static Tls readTls(Fields fields) {
         var blocks = new LinkedHashMap<String, TlsBlock>();
         for (String kind : Tls.KINDS) {
-            if (f.node(kind) instanceof Mapping) {
-                blocks.put(kind, records.read(TlsBlock.class, f.under(kind), Map.of()));
+            TlsBlock block = fields.getObject(kind, TopologyReader::readTlsBlock);
+            if (block != null) {
+                blocks.put(kind, block);
             }
         }
         return new Tls(blocks);
     }
 
-    private StreamSpec.Origin origin(Fields f) {
-        var given = new HashMap<String, @Nullable Object>();
-        if (f.node("subject_transforms") == null) {
-            given.put("subject_transforms", null);
-        }
-        return records.read(StreamSpec.Origin.class, f, given);
+    private static TlsBlock readTlsBlock(Fields fields) {
+        return new TlsBlock(
+                fields.getRequiredString("cert_file"),
+                fields.getRequiredString("key_file"),
+                fields.getString("ca_file"),
+                fields.isTrue("verify"),
+                fields.isTrue("verify_and_map"),
+                fields.getString("timeout"),
+                fields.isTrue("handshake_first"),
+                SettingReader.readExtra(fields));
     }
 
-    /** A stream. A bucket becomes the stream that the `nats` CLI and the client libraries make for it. */
-    private StreamSpec stream(Fields f) {
-        var given = new HashMap<String, @Nullable Object>();
-        given.put("stated_keys", Collections.unmodifiableSortedSet(new TreeSet<>(f.keys())));
-        if (!(f.node("mirror") instanceof Mapping)) {
-            given.put("mirror", null);
-        }
-        String kv = f.text("kv");
-        String object = f.text("object");
-        if (kv != null || object != null) {
-            var name = new StreamName(kv != null ? "KV_" + kv : "OBJ_" + object);
-            given.put("name", name);
-            given.put("subjects", name.bucket());
-            given.put("discard", f.text("discard", "new"));
-            given.put("allow_direct", !Boolean.FALSE.equals(f.truth("allow_direct")));
-            given.put("allow_rollup", !Boolean.FALSE.equals(f.truth("allow_rollup")));
-            Boolean kept = f.truth("deny_delete");
-            given.put("deny_delete", kept == null ? (Boolean) (kv != null) : kept);
-        }
-        if (kv != null) {
-            Long history = f.number("history");
-            given.put("max_msgs_per_subject", history == null ? (Long) 1L : history);
-        }
-        return records.read(StreamSpec.class, f, given);
+    private static Lifecycle readLifecycle(Fields fields) {
+        Lifecycle.Kind kind = switch (fields.getString("kind", "manual")) {
+            case "process" -> Lifecycle.Kind.PROCESS;
+            case "command" -> Lifecycle.Kind.COMMAND;
+            default -> Lifecycle.Kind.MANUAL;
+        };
+        return new Lifecycle(
+                kind,
+                fields.getStrings("start"),
+                fields.getStrings("stop"),
+                fields.getStrings("copy"),
+                fields.getStrings("reload"),
+                fields.getStrings("deploy"),
+                fields.getStrings("install"),
+                fields.getStrings("revert"),
+                fields.getStrings("set_aside"));
     }
 }

@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param operator where the accounts come from instead; null if the topology has them
  */
 public record Access(
-        @JsonProperty("accounts") List<AccountSpec> accounts,
-        @JsonProperty("hubs") List<Hub> hubs,
-        @JsonProperty("operator") @Nullable Operator operator,
-        @JsonProperty("no_auth_user") @Nullable String noAuthUser) {
+        List<AccountSpec> accounts,
+        List<Hub> hubs,
+        @Nullable Operator operator,
+        @Nullable String noAuthUser) {
 
     /**
      * An operator with its resolver.
@@ -27,15 +26,13 @@ public record Access(
      * @param include the file that has them; null if the topology does
      * @param extra their settings
      */
-    public record Operator(
-            @JsonProperty("include") @Nullable String include,
-            @JsonProperty("extra") Setting.Block extra) {}
+    public record Operator(@Nullable String include, Setting.Block extra) {}
 
     /** A cluster of others, to which every server connects as a leaf node. */
     public record Hub(
-            @JsonProperty("account") AccountName account,
-            @JsonProperty("urls") List<String> urls,
-            @JsonProperty("creds_file") @Nullable String credsFile) {}
+            AccountName account,
+            List<String> urls,
+            @Nullable String credsFile) {}
 
     /** The name of the system account, if it is declared. */
     public Optional<String> system() {

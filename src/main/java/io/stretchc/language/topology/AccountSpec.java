@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param extra further settings, as nats-server names them
  */
 public record AccountSpec(
-        @JsonProperty("name") AccountName name,
-        @JsonProperty("system") boolean system,
-        @JsonProperty("jetstream") JetStreamLimits jetstream,
-        @JsonProperty("users") List<UserSpec> users,
-        @JsonProperty("default_permissions") @Nullable Permissions defaultPermissions,
-        @JsonProperty("exports") List<Export> exports,
-        @JsonProperty("imports") List<Import> imports,
-        @JsonProperty("mappings") List<Mapping> mappings,
-        @JsonProperty("extra") Setting.Block extra) {
+        AccountName name,
+        boolean system,
+        JetStreamLimits jetstream,
+        List<UserSpec> users,
+        @Nullable Permissions defaultPermissions,
+        List<Export> exports,
+        List<Import> imports,
+        List<Mapping> mappings,
+        Setting.Block extra) {
     /** An account that has nothing but users. */
     public AccountSpec(AccountName name, boolean system, List<UserSpec> users) {
         this(name, system, JetStreamLimits.NONE, users, null, List.of(), List.of(), List.of(), Setting.Block.EMPTY);
@@ -28,20 +27,17 @@ public record AccountSpec(
 
     /** The JetStream limits of an account. */
     public record JetStreamLimits(
-            @JsonProperty("enabled") boolean enabled,
-            @JsonProperty("max_memory") @Nullable Bytes maxMemory,
-            @JsonProperty("max_file") @Nullable Bytes maxFile,
-            @JsonProperty("max_streams") @Nullable Integer maxStreams,
-            @JsonProperty("max_consumers") @Nullable Integer maxConsumers) {
+            boolean enabled,
+            @Nullable Bytes maxMemory,
+            @Nullable Bytes maxFile,
+            @Nullable Integer maxStreams,
+            @Nullable Integer maxConsumers) {
         /** JetStream without limits. */
         public static final JetStreamLimits NONE = new JetStreamLimits(true, null, null, null, null);
     }
 
     /** Something offered to other accounts: a stream of messages or a service. */
-    public record Export(
-            @JsonProperty("stream") @Nullable String stream,
-            @JsonProperty("service") @Nullable String service,
-            @JsonProperty("accounts") List<String> accounts) {}
+    public record Export(@Nullable String stream, @Nullable String service, List<String> accounts) {}
 
     /** Returns whether this is the account of clients that are in no other one. nats-server configures it apart (2.9 to 2.15). */
     public boolean global() {
@@ -84,16 +80,12 @@ public record AccountSpec(
      * @param site the site whose servers apply it, instead of the mappings of this subject for all sites; all of them when null
      */
     public record Mapping(
-            @JsonProperty("subject") String subject,
-            @JsonProperty("to") String to,
-            @JsonProperty("weight") int weight,
-            @JsonProperty("cluster") @Nullable String cluster,
-            @JsonProperty("site") @Nullable SiteName site) {}
+            String subject,
+            String to,
+            int weight,
+            @Nullable String cluster,
+            @Nullable SiteName site) {}
 
     /** Something imported from another account. */
-    public record Import(
-            @JsonProperty("stream") @Nullable String stream,
-            @JsonProperty("service") @Nullable String service,
-            @JsonProperty("account") String account,
-            @JsonProperty("to") String to) {}
+    public record Import(@Nullable String stream, @Nullable String service, String account, String to) {}
 }

@@ -1,9 +1,6 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /** Subjects that are allowed and denied. */
-public record AllowDeny(
-        @JsonProperty("allow") List<String> allow,
-        @JsonProperty("deny") List<String> deny) {}
+public record AllowDeny(List<String> allow, List<String> deny) {}

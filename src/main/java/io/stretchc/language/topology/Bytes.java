@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -8,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A number of bytes; -1 means no limit. */
-public record Bytes(@JsonProperty("count") long count) {
+public record Bytes(long count) {
     private static final Pattern FORM = Pattern.compile("(-1|\\d{1,18})(?: ?([KMGT])(B|I|IB)?)?");
 
     /** The number of bytes of a limit; 0 if there is none. */

@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  * @param passwordEnv environment variable of the operator's shell that holds the password
  */
 public record ContextSpec(
-        @JsonProperty("name") String name,
-        @JsonProperty("password_env") @Nullable String passwordEnv,
-        @JsonProperty("nkey_file") @Nullable String nkeyFile,
-        @JsonProperty("creds_file") @Nullable String credsFile,
-        @JsonProperty("tls_ca") @Nullable String tlsCa,
-        @JsonProperty("tls_cert") @Nullable String tlsCert,
-        @JsonProperty("tls_key") @Nullable String tlsKey) {}
+        String name,
+        @Nullable String passwordEnv,
+        @Nullable String nkeyFile,
+        @Nullable String credsFile,
+        @Nullable String tlsCa,
+        @Nullable String tlsCert,
+        @Nullable String tlsKey) {}

@@ -1,13 +1,10 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Gateways to the other clusters of a super-cluster. */
-public record GatewaySpec(
-        @JsonProperty("reject_unknown_cluster") boolean rejectUnknownCluster,
-        @JsonProperty("clusters") List<Remote> clusters) {
+public record GatewaySpec(boolean rejectUnknownCluster, List<Remote> clusters) {
 
     /** The clusters other than this one. nats-server ignores its own cluster in the list (2.9 to 2.15). */
     public List<Remote> others(String own) {
@@ -20,7 +17,5 @@ public record GatewaySpec(
      * @param tls how this cluster connects to it; null for the settings of all gateways
      */
     public record Remote(
-            @JsonProperty("name") String name,
-            @JsonProperty("hosts") List<String> hosts,
-            @JsonProperty("tls") @Nullable TlsBlock tls) {}
+            String name, List<String> hosts, @Nullable TlsBlock tls) {}
 }

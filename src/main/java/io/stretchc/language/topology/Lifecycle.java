@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,15 +9,15 @@ import java.util.stream.Stream;
  * manual step.
  */
 public record Lifecycle(
-        @JsonProperty("kind") Kind kind,
-        @JsonProperty("start") List<String> start,
-        @JsonProperty("stop") List<String> stop,
-        @JsonProperty("copy") List<String> copy,
-        @JsonProperty("reload") List<String> reload,
-        @JsonProperty("deploy") List<String> deploy,
-        @JsonProperty("install") List<String> install,
-        @JsonProperty("revert") List<String> revert,
-        @JsonProperty("set_aside") List<String> setAside) {
+        Kind kind,
+        List<String> start,
+        List<String> stop,
+        List<String> copy,
+        List<String> reload,
+        List<String> deploy,
+        List<String> install,
+        List<String> revert,
+        List<String> setAside) {
     /** The default: a person does everything. */
     public static final Lifecycle MANUAL = new Lifecycle(
             Kind.MANUAL, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
@@ -39,11 +38,8 @@ public record Lifecycle(
 
     /** Who starts and stops servers. */
     public enum Kind {
-        @JsonProperty("manual")
         MANUAL,
-        @JsonProperty("process")
         PROCESS,
-        @JsonProperty("command")
         COMMAND
     }
 }

@@ -1,15 +1,14 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /** Resource limits of a server; nats-server's own defaults apply to those not given. */
 public record Limits(
-        @JsonProperty("max_memory_store") @Nullable Bytes maxMemoryStore,
-        @JsonProperty("max_file_store") @Nullable Bytes maxFileStore,
-        @JsonProperty("max_connections") @Nullable Integer maxConnections,
-        @JsonProperty("max_payload") @Nullable Bytes maxPayload,
-        @JsonProperty("max_pending") @Nullable Bytes maxPending) {
+        @Nullable Bytes maxMemoryStore,
+        @Nullable Bytes maxFileStore,
+        @Nullable Integer maxConnections,
+        @Nullable Bytes maxPayload,
+        @Nullable Bytes maxPending) {
     /** No limit given. */
     public static final Limits NONE = new Limits(null, null, null, null, null);
 

@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,9 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param listen address on which it listens; null for the one of clients
  * @param basePath path before those of nats-server, such as {@code /varz}
  */
-public record Monitoring(
-        @JsonProperty("listen") @Nullable String listen,
-        @JsonProperty("base_path") @Nullable String basePath) {
+public record Monitoring(@Nullable String listen, @Nullable String basePath) {
     /** Monitoring where nats-server has it. */
     public static final Monitoring USUAL = new Monitoring(null, null);
 

@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +9,4 @@ import org.jspecify.annotations.Nullable;
  * @param fallbacks placements to fall back to, in this order
  */
 public record Placement(
-        @JsonProperty("name") PlacementName name,
-        @JsonProperty("tags") List<String> tags,
-        @JsonProperty("preferred_site") @Nullable SiteName preferredSite,
-        @JsonProperty("fallbacks") List<PlacementName> fallbacks) {}
+        PlacementName name, List<String> tags, @Nullable SiteName preferredSite, List<PlacementName> fallbacks) {}

@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,7 +9,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** TCP ports of a server by what they are for, always in the same order. A port that is not given is not opened. */
-public record Ports(@JsonProperty("by_purpose") Map<String, Integer> byPurpose) {
+public record Ports(Map<String, Integer> byPurpose) {
     /** What ports are for, as the topology names it. */
     public static final List<String> PURPOSES =
             List.of("client", "cluster", "monitor", "leaf", "gateway", "websocket", "mqtt");

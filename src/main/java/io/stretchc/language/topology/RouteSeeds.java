@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,4 +7,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param perSite how many of each site; all when null
  */
-public record RouteSeeds(@JsonProperty("per_site") @Nullable Integer perSite) {}
+public record RouteSeeds(@Nullable Integer perSite) {}

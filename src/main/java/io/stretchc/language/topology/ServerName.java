@@ -2,7 +2,6 @@ package io.stretchc.language.topology;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.stretchc.platform.hash.Sha256;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The name of a server. Its peer id in the meta group and in stream groups is a hash of the name, see {@link #peerId},
@@ -28,16 +27,6 @@ public record ServerName(@JsonValue String text) implements Comparable<ServerNam
             id.append(DIGITS.charAt((hash[i] & 0xff) % DIGITS.length()));
         }
         return id.toString();
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ServerName o && text.equals(o.text);
-    }
-
-    @Override
-    public int hashCode() {
-        return text.hashCode();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * @param generation how many times it was lost for good and came back empty under a new name
  */
 public record ServerSpec(
-        @JsonProperty("name") ServerName name,
-        @JsonProperty("generation") int generation,
-        @JsonProperty("dc") @Nullable String dc,
-        @JsonProperty("region") @Nullable String region,
-        @JsonProperty("unique") @Nullable String unique,
-        @JsonProperty("settings") ServerSettings settings) {
+        ServerName name,
+        int generation,
+        @Nullable String dc,
+        @Nullable String region,
+        @Nullable String unique,
+        ServerSettings settings) {
     /** The name in this generation: {@code us_1}, then {@code us_1.1}, {@code us_1.2}. */
     public ServerName nameIn(int anyGeneration) {
         return anyGeneration == 0 ? name : new ServerName(name.text() + "." + anyGeneration);

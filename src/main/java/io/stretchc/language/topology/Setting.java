@@ -1,31 +1,24 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A free-form setting of nats-server, as the author of the topology wrote it. */
 public sealed interface Setting {
     /** A text. */
-    @JsonTypeName("text")
-    record Text(@JsonProperty("value") String value) implements Setting {}
+    record Text(String value) implements Setting {}
 
     /** A number or boolean, exactly as written. */
-    @JsonTypeName("literal")
-    record Literal(@JsonProperty("value") String value) implements Setting {}
+    record Literal(String value) implements Setting {}
 
     /** A reference to an environment variable of the server; the way to give a secret. */
-    @JsonTypeName("variable")
-    record Variable(@JsonProperty("name") String name) implements Setting {}
+    record Variable(String name) implements Setting {}
 
     /** A list. */
-    @JsonTypeName("many")
-    record Many(@JsonProperty("items") List<Setting> items) implements Setting {}
+    record Many(List<Setting> items) implements Setting {}
 
     /** A block of named settings in the order of the topology. */
-    @JsonTypeName("block")
-    record Block(@JsonProperty("entries") List<Named> entries) implements Setting {
+    record Block(List<Named> entries) implements Setting {
         /** No settings. */
         public static final Block EMPTY = new Block(List.of());
 
@@ -63,7 +56,5 @@ public sealed interface Setting {
     }
 
     /** A name with its value. */
-    record Named(
-            @JsonProperty("name") String name,
-            @JsonProperty("value") Setting value) {}
+    record Named(String name, Setting value) {}
 }

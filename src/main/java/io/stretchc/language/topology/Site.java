@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param replacements how many generations of replacement configurations are kept ready
  */
 public record Site(
-        @JsonProperty("name") SiteName name,
-        @JsonProperty("dc") @Nullable String dc,
-        @JsonProperty("region") @Nullable String region,
-        @JsonProperty("preferred_leader") boolean preferredLeader,
-        @JsonProperty("defaults") ServerSettings defaults,
-        @JsonProperty("servers") List<ServerSpec> servers,
-        @JsonProperty("arbiters") List<ServerSpec> arbiters,
-        @JsonProperty("stand_ins") List<ServerSpec> standIns,
-        @JsonProperty("replacements") int replacements) {
+        SiteName name,
+        @Nullable String dc,
+        @Nullable String region,
+        boolean preferredLeader,
+        ServerSettings defaults,
+        List<ServerSpec> servers,
+        List<ServerSpec> arbiters,
+        List<ServerSpec> standIns,
+        int replacements) {
 
     /** The same site with other servers; without any, it keeps nothing ready either. */
     public Site with(List<ServerSpec> others) {

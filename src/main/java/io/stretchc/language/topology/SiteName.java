@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The name of a site: a data centre, which can be lost as a whole. */
 public record SiteName(@JsonValue String text) implements Comparable<SiteName> {
@@ -34,16 +33,6 @@ public record SiteName(@JsonValue String text) implements Comparable<SiteName> {
     @Override
     public int compareTo(SiteName other) {
         return text.compareTo(other.text);
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof SiteName o && text.equals(o.text);
-    }
-
-    @Override
-    public int hashCode() {
-        return text.hashCode();
     }
 
     @Override

@@ -1,12 +1,11 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** TLS by the kind of connection that it is for; a kind without a block has none. */
-public record Tls(@JsonProperty("blocks") Map<String, TlsBlock> blocks) {
+public record Tls(Map<String, TlsBlock> blocks) {
     /** The kinds of connections, as the topology names them. */
     public static final List<String> KINDS = List.of("client", "cluster", "leaf", "gateway", "websocket");
 

@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -14,18 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param accepted codes of warnings and hints that the author accepts
  */
 public record Topology(
-        @JsonProperty("cluster") ClusterSpec cluster,
-        @JsonProperty("defaults") ServerSettings defaults,
-        @JsonProperty("sites") List<Site> sites,
-        @JsonProperty("placements") List<Placement> placements,
-        @JsonProperty("access") Access access,
-        @JsonProperty("leaf_account") @Nullable AccountName leafAccount,
-        @JsonProperty("streams") List<StreamSpec> streams,
-        @JsonProperty("leaf_clusters") List<LeafCluster> leafClusters,
-        @JsonProperty("gateway") @Nullable GatewaySpec gateway,
-        @JsonProperty("tls") Tls tls,
-        @JsonProperty("lifecycle") Lifecycle lifecycle,
-        @JsonProperty("accepted") List<String> accepted) {
+        ClusterSpec cluster,
+        ServerSettings defaults,
+        List<Site> sites,
+        List<Placement> placements,
+        Access access,
+        @Nullable AccountName leafAccount,
+        List<StreamSpec> streams,
+        List<LeafCluster> leafClusters,
+        @Nullable GatewaySpec gateway,
+        Tls tls,
+        Lifecycle lifecycle,
+        List<String> accepted) {
 
     /** The site of this name. */
     public Optional<Site> site(@Nullable SiteName name) {

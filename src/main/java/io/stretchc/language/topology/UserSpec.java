@@ -1,6 +1,5 @@
 package io.stretchc.language.topology;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  * @param extra further settings, as nats-server names them
  */
 public record UserSpec(
-        @JsonProperty("user") @Nullable String user,
-        @JsonProperty("password") @Nullable Password password,
-        @JsonProperty("nkey") @Nullable String nkey,
-        @JsonProperty("permissions") @Nullable Permissions permissions,
-        @JsonProperty("context") @Nullable ContextSpec context,
-        @JsonProperty("extra") Setting.Block extra) {
+        @Nullable String user,
+        @Nullable Password password,
+        @Nullable String nkey,
+        @Nullable Permissions permissions,
+        @Nullable ContextSpec context,
+        Setting.Block extra) {
     /** What tells the user from others: its name or its nkey. */
     public String id() {
         return String.valueOf(user == null ? nkey : user);
