@@ -36,6 +36,7 @@ final class PlanReplaceCommand extends AbstractCommand {
     private @Nullable String successor;
 
     @Parameters(
+            index = "0..1",
             arity = "2",
             paramLabel = "SERVER TOPOLOGY",
             hideParamSyntax = true,
@@ -45,7 +46,7 @@ final class PlanReplaceCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) {
         var lostServer = new ServerName(arguments.get(0));
-        String topologyFile = arguments.get(arguments.size() - 1);
+        String topologyFile = arguments.get(1);
         var scenario = new Scenario.Replace(lostServer, successor == null ? null : new ServerName(successor));
         return options.planMaking(console, topologyFile).make(PlanMaking.of(scenario));
     }

@@ -1,14 +1,13 @@
 package io.stretchc.cli;
 
-import java.util.List;
 import picocli.CommandLine.Parameters;
 
 /** The topology file of a {@code plan} scenario that takes no other arguments. */
 final class TopologyArgument {
-    @Parameters(arity = "1", paramLabel = "TOPOLOGY", hideParamSyntax = true, description = "Topology file.")
-    private List<String> files;
+    @Parameters(paramLabel = "TOPOLOGY", description = "Topology file.")
+    private String file;
 
     String file() {
-        return files.get(files.size() - 1);
+        return file;
     }
 }
