@@ -42,4 +42,9 @@ final class DrillLabOptions {
                 network.distance(),
                 keep);
     }
+
+    /** Returns the request for random drills, which choose their own losses and faults. */
+    DrillRequest toRandomRequest() throws LocalServerException {
+        return toRequest(null, null, /* killApply= */ false, 1);
+    }
 }

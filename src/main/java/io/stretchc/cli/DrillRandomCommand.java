@@ -65,7 +65,7 @@ final class DrillRandomCommand extends AbstractCommand {
     ExitCode run(Console console) throws LocalServerException {
         OptionChecks.requireInRange("--nights", drillCount, 1, 10_000);
         List<DrillReport> reports = new DrillRun(
-                        console, Main.asProgram(), labOptions.toRequest(null, null, false, 1), topologyFile, version)
+                        console, Main.asProgram(), labOptions.toRandomRequest(), topologyFile, version)
                 .nights(firstSeed, drillCount, reportDirectory);
         return labOptions.printReports(console, reports);
     }

@@ -10,6 +10,7 @@ import io.stretchc.compiler.files.OutputDirectory;
 import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Messages;
 import io.stretchc.render.UnifiedDiff;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,10 +75,10 @@ record OutputWriter(Console console, OutputOptions options) {
             String source = file.source().name();
             String otherSource = sourceByCluster.putIfAbsent(cluster, source);
             if (otherSource != null) {
-                throw OutputException.of(Code.FS102, """
-                        The topologies %s and %s both compile into %s.
-
-                        Give their clusters different names.""", otherSource, source, options.directory.resolve(cluster));
+                String message = Messages.text(
+                        "The topologies %s and %s both compile into %s.",
+                        otherSource, source, options.directory.resolve(cluster));
+                throw new OutputException(Code.FS102, message, "Give their clusters different names.");
             }
             jobs.add(planJob(cluster, source, compiler.apply(topology), scope));
         }
@@ -90,14 +91,17 @@ record OutputWriter(Console console, OutputOptions options) {
         @Nullable Path name = Path.of(source).getFileName();
         Path root = options.directory.resolve(cluster);
         var directory = new OutputDirectory(root, String.valueOf(name));
-        boolean isComplete = scope == Scope.ALL_FILES;
-        List<Change> changes = directory.changes(texts, isComplete);
-        if (isComplete) {
-            return new Job(root, directory, texts.size() + 1, List.of(), changes); // one more for the manifest
+        if (scope == Scope.ALL_FILES) {
+            return new Job(
+                    root,
+                    directory,
+                    texts.size() + 1,
+                    List.of(),
+                    directory.findChanges(texts)); // one more for the manifest
         }
         List<String> inSubdirectories =
                 texts.keySet().stream().filter(path -> path.contains("/")).toList();
-        return new Job(root, directory, texts.size(), inSubdirectories, changes);
+        return new Job(root, directory, texts.size(), inSubdirectories, directory.findPartialChanges(texts));
     }
 
     private ExitCode compare(List<Job> jobs) {

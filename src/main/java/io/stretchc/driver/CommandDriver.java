@@ -240,7 +240,7 @@ public record CommandDriver(
         return commands;
     }
 
-    /** Explains why the operator has to carry out an action; empty if the commands can. */
+    /** Explains why an action is a manual step; empty if the commands can perform it. */
     private Optional<String> findManualReason(Action action) {
         List<String> missingKeys = commandsFor(action).stream()
                 .filter(command -> !command.isDeclared())
@@ -273,7 +273,7 @@ public record CommandDriver(
     /**
      * Runs the commands of an action until one fails.
      *
-     * @param manualFallback is used instead if the commands cannot carry out the action
+     * @param manualFallback is used instead if the commands cannot perform the action
      * @param fileChange edits the compiled configuration before the first command
      */
     private Outcome execute(Action action, Supplier<Outcome> manualFallback, Function<Path, Outcome> fileChange) {

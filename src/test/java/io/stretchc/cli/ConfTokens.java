@@ -7,19 +7,20 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * nats-server's configuration grammar (conf/lex.go, alike from 2.9 to 2.15), as far as stretchc writes it, read without
- * anything of stretchc. Works on bytes, as a NUL is the end of the input there and {@code \x} makes a byte. Fails where
- * the server would, and on bare words that are more than a name, a number or a variable.
+ * A tokenizer for the part of nats-server's configuration grammar that stretchc writes (conf/lex.go, the same from 2.9
+ * to 2.15). It shares no code with stretchc. It works on bytes, since NUL ends the server's input and {@code \x}
+ * produces a byte. It fails where the server would, and on bare words other than names, numbers and variables.
  */
 final class ConfTokens {
-    private static final Pattern REST = Pattern.compile("[ \t]*([;,}\r#].*)?", Pattern.DOTALL);
+    private static final String SEPARATORS = "\n\r \t;,";
+    private static final Pattern AFTER_VALUE = Pattern.compile("[ \t]*([;,}\r#].*)?", Pattern.DOTALL);
     private static final Pattern WORD = Pattern.compile("[A-Za-z]+|-?[0-9]+(\\.[0-9]+)?|\\$[A-Za-z_][A-Za-z0-9_]*");
 
-    private final byte[] in;
+    private final byte[] input;
     private final List<Token> tokens = new ArrayList<>();
-    private int at;
+    private int position;
 
-    /** What a token is; the text of a bracket is empty. */
+    /** The kind of a token. Brackets have an empty text. */
     enum Kind {
         KEY,
         STRING,
@@ -30,184 +31,187 @@ final class ConfTokens {
         END
     }
 
-    /** A piece of a configuration with its text, escapes undone. */
+    /** A token, with escape sequences resolved. */
     record Token(Kind kind, String text) {}
 
     private ConfTokens(String text) {
-        this.in = text.getBytes(StandardCharsets.UTF_8);
+        this.input = text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** All of a file. */
     static List<Token> of(String text) {
         var reader = new ConfTokens(text);
-        reader.entries(false);
+        reader.readFile();
         return reader.tokens;
     }
 
-    private void entries(boolean inMap) {
-        while (true) {
-            blank("\n\r \t;,");
-            if (inMap && peek() == '}') {
-                at++;
-                add(Kind.END, "");
-                return;
-            }
-            if (at >= in.length) {
-                if (inMap) {
-                    throw wrong("the file ends inside a map");
-                }
-                return;
-            }
-            entry();
+    private void readFile() {
+        skip(SEPARATORS);
+        while (position < input.length) {
+            readEntry();
+            skip(SEPARATORS);
         }
     }
 
-    private void entry() {
-        String key = quote() ? raw() : bare(":= \t\n\r{");
-        boolean quoted = in[at - 1] == '"' || in[at - 1] == '\'';
+    private void readMap() {
+        skip(SEPARATORS);
+        while (peek() != '}') {
+            if (position >= input.length) {
+                throw syntaxError("the file ends inside a map");
+            }
+            readEntry();
+            skip(SEPARATORS);
+        }
+        position++;
+        add(Kind.END, "");
+    }
+
+    private void readEntry() {
+        String key = isAtQuote() ? readRawString() : readBareWord(":= \t\n\r{");
+        boolean quoted = input[position - 1] == '"' || input[position - 1] == '\'';
         if (key.equalsIgnoreCase("include") && !quoted) {
-            blank(" \t");
-            add(Kind.INCLUDE, quote() ? raw() : bare("\n\r;} \t"));
+            skip(" \t");
+            add(Kind.INCLUDE, isAtQuote() ? readRawString() : readBareWord("\n\r;} \t"));
         } else {
             add(Kind.KEY, key);
-            blank(" \t\n\r");
+            skip(" \t\n\r");
             if (peek() == ':' || peek() == '=') {
-                at++;
+                position++;
             }
-            blank(" \t");
-            value();
+            skip(" \t");
+            readValue();
         }
-        String rest = rest();
-        if (!REST.matcher(rest).matches()) {
-            throw wrong("something follows a value: " + rest);
+        String rest = restOfLine();
+        if (!AFTER_VALUE.matcher(rest).matches()) {
+            throw syntaxError("something follows a value: " + rest);
         }
     }
 
-    private void value() {
+    private void readValue() {
         switch (peek()) {
             case '{' -> {
-                at++;
+                position++;
                 add(Kind.MAP, "");
-                entries(true);
+                readMap();
             }
             case '[' -> {
-                at++;
+                position++;
                 add(Kind.LIST, "");
-                list();
+                readList();
             }
-            case '"' -> add(Kind.STRING, escaped());
-            case '\'' -> add(Kind.STRING, raw());
+            case '"' -> add(Kind.STRING, readEscapedString());
+            case '\'' -> add(Kind.STRING, readRawString());
             default -> {
-                String word = bare("\n\r;,]} \t");
+                String word = readBareWord("\n\r;,]} \t");
                 if (!WORD.matcher(word).matches()) {
-                    throw wrong("a bare word that is no name, number or variable: " + word);
+                    throw syntaxError("a bare word that is no name, number or variable: " + word);
                 }
                 add(Kind.BARE, word);
             }
         }
     }
 
-    private void list() {
+    private void readList() {
         while (true) {
-            blank("\n\r \t,");
+            skip("\n\r \t,");
             if (peek() == ']') {
-                at++;
+                position++;
                 add(Kind.END, "");
                 return;
             }
-            value();
+            readValue();
         }
     }
 
-    /** The text up to the closing quote, without escapes: keys, includes, single quotes. */
-    private String raw() {
-        byte close = in[at++];
-        int from = at;
-        while (byteAt(at) != close) {
-            at++;
+    /** Reads up to the closing quote without resolving escapes, as for keys, includes and single quotes. */
+    private String readRawString() {
+        byte close = input[position++];
+        int from = position;
+        while (byteAt(position) != close) {
+            position++;
         }
-        return new String(in, from, at++ - from, StandardCharsets.UTF_8);
+        return new String(input, from, position++ - from, StandardCharsets.UTF_8);
     }
 
-    private String escaped() {
+    private String readEscapedString() {
         var text = new ByteArrayOutputStream();
-        at++;
-        for (byte b = byteAt(at++); b != '"'; b = byteAt(at++)) {
+        position++;
+        for (byte b = byteAt(position++); b != '"'; b = byteAt(position++)) {
             if (b != '\\') {
                 text.write(b);
                 continue;
             }
-            byte escape = byteAt(at++);
+            byte escape = byteAt(position++);
             switch (escape) {
                 case 't' -> text.write('\t');
                 case 'n' -> text.write('\n');
                 case 'r' -> text.write('\r');
                 case '"', '\\' -> text.write(escape);
                 case 'x' -> {
-                    text.write(Integer.parseInt(new String(in, at, 2, StandardCharsets.US_ASCII), 16));
-                    at += 2;
+                    text.write(Integer.parseInt(new String(input, position, 2, StandardCharsets.US_ASCII), 16));
+                    position += 2;
                 }
-                default -> throw wrong("an escape that is none: " + (char) escape);
+                default -> throw syntaxError("an escape that is none: " + (char) escape);
             }
         }
         return text.toString(StandardCharsets.UTF_8);
     }
 
-    private String bare(String ends) {
-        int from = at;
-        while (at < in.length && ends.indexOf(in[at]) < 0) {
-            byteAt(at++);
+    private String readBareWord(String ends) {
+        int from = position;
+        while (position < input.length && ends.indexOf(input[position]) < 0) {
+            byteAt(position++);
         }
-        if (at == from) {
-            throw wrong("a word is missing");
+        if (position == from) {
+            throw syntaxError("a word is missing");
         }
-        return new String(in, from, at - from, StandardCharsets.UTF_8);
+        return new String(input, from, position - from, StandardCharsets.UTF_8);
     }
 
-    /** Passes over these characters and over comments. */
-    private void blank(String characters) {
-        while (at < in.length) {
-            boolean comment = in[at] == '#' || (in[at] == '/' && at + 1 < in.length && in[at + 1] == '/');
+    /** Skips these characters and comments. */
+    private void skip(String characters) {
+        while (position < input.length) {
+            boolean comment = input[position] == '#'
+                    || (input[position] == '/' && position + 1 < input.length && input[position + 1] == '/');
             if (comment) {
-                while (at < in.length && in[at] != '\n' && in[at] != '\r') {
-                    at++;
+                while (position < input.length && input[position] != '\n' && input[position] != '\r') {
+                    position++;
                 }
-            } else if (characters.indexOf(in[at]) >= 0) {
-                at++;
+            } else if (characters.indexOf(input[position]) >= 0) {
+                position++;
             } else {
                 return;
             }
         }
     }
 
-    private boolean quote() {
+    private boolean isAtQuote() {
         return peek() == '"' || peek() == '\'';
     }
 
     private byte peek() {
-        return at < in.length ? in[at] : 0;
+        return position < input.length ? input[position] : 0;
     }
 
     private byte byteAt(int index) {
-        if (index >= in.length || in[index] == 0) {
-            throw wrong("the input ends too early");
+        if (index >= input.length || input[index] == 0) {
+            throw syntaxError("the input ends too early");
         }
-        return in[index];
+        return input[index];
     }
 
-    private String rest() {
-        int end = at;
-        while (end < in.length && in[end] != '\n') {
+    private String restOfLine() {
+        int end = position;
+        while (end < input.length && input[end] != '\n') {
             end++;
         }
-        return new String(in, at, end - at, StandardCharsets.UTF_8);
+        return new String(input, position, end - position, StandardCharsets.UTF_8);
     }
 
     private void add(Kind kind, String text) {
         tokens.add(new Token(kind, text));
     }
 
-    private IllegalArgumentException wrong(String what) {
-        return new IllegalArgumentException(what + " (byte " + at + ")");
+    private IllegalArgumentException syntaxError(String what) {
+        return new IllegalArgumentException(what + " (byte " + position + ")");
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfTokensTest {
     @Test
-    void readsWhatNatsServerReads() {
+    void tokenizesMapsListsStringsCommentsAndIncludes() {
         String text = "a: 1 # one\n\"b c\" { d: [\"\\\"\\\\\\n\\x41\", 'x\\n'], e $V }\n// no\ninclude \"f.conf\"\n";
 
         assertThat(ConfTokens.of(text))
@@ -32,7 +32,7 @@ class ConfTokensTest {
     }
 
     @Test
-    void aQuotedKeyIsNoKeyword() {
+    void aQuotedIncludeIsAKey() {
         assertThat(ConfTokens.of("\"include\" { }\n").get(0)).isEqualTo(new Token(Kind.KEY, "include"));
     }
 
@@ -50,7 +50,7 @@ class ConfTokensTest {
                 "a: 1e9\n",
                 "a:\n"
             })
-    void failsWhereNatsServerWouldOrWhereNobodyCanTell(String text) {
+    void invalidOrAmbiguousSyntaxIsRejected(String text) {
         assertThatThrownBy(() -> ConfTokens.of(text)).isInstanceOf(RuntimeException.class);
     }
 }

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** What {@code stretchc validate} prints for the smallest topologies that show a finding: whole, with positions. */
+/** Compares the complete output of {@code stretchc validate} with goldens, for a minimal topology per diagnostic. */
 class DiagnosticGoldenTest {
     private static final Path CASES = Path.of("src/test/golden/diag");
     private static final String TOPOLOGY = "topology.yaml";
     private static final String EXPECTED = "expected.txt";
 
-    /** Codes that no topology text brings about, with the file that shows them instead. */
-    private static final Map<Code, String> ELSEWHERE = Map.of(
+    /** The codes that no topology text can cause, and the test file that covers each. */
+    private static final Map<Code, String> COVERED_ELSEWHERE = Map.of(
             Code.YM106, "src/test/java/io/stretchc/cli/LargeFileTest.java",
             Code.FS101, "src/test/scripts/validate-unreadable.txtar",
             Code.FS102, "src/test/scripts/compile-foreign-directory.txtar",
@@ -30,7 +30,7 @@ class DiagnosticGoldenTest {
             Code.FS104, "src/test/scripts/compile-foreign-directory.txtar");
 
     @TestFactory
-    Stream<DynamicTest> findsExactlyWhatTheGoldenSays() throws IOException {
+    Stream<DynamicTest> validateOutputMatchesTheGolden() throws IOException {
         return cases().stream().map(c -> DynamicTest.dynamicTest(c.getFileName().toString(), () -> check(c)));
     }
 
@@ -62,14 +62,14 @@ class DiagnosticGoldenTest {
     }
 
     @Test
-    void everyCodeIsShownSomewhere() throws IOException {
+    void everyDiagnosticCodeHasATestCase() throws IOException {
         List<String> names =
                 cases().stream().map(c -> c.getFileName().toString()).toList();
 
-        assertThat(Arrays.stream(Code.values()).filter(c -> !ELSEWHERE.containsKey(c)))
+        assertThat(Arrays.stream(Code.values()).filter(c -> !COVERED_ELSEWHERE.containsKey(c)))
                 .allSatisfy(code ->
                         assertThat(names).as("cases of %s", code).anyMatch(n -> n.startsWith(code.name() + "-")));
-        for (Map.Entry<Code, String> e : ELSEWHERE.entrySet()) {
+        for (Map.Entry<Code, String> e : COVERED_ELSEWHERE.entrySet()) {
             assertThat(Path.of(e.getValue())).content().contains(e.getKey().name());
         }
     }

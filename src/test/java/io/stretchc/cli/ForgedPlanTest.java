@@ -23,14 +23,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plans that somebody edited and gave the id of their new content. Each is shown in every form, or refused as no plan, and
- * no shell does what a name or a text in one says.
+ * Tests plans that were edited and given the id of their new content. Each must be rendered in every format or rejected
+ * as invalid, and its shell runbook must not execute any text from the plan.
  */
 class ForgedPlanTest {
-    private static final String PWN = "x'\"; touch pwned; $(touch pwned) `touch pwned` & touch pwned\ntouch pwned\n#";
+    private static final String SHELL_INJECTION =
+            "x'\"; touch pwned; $(touch pwned) `touch pwned` & touch pwned\ntouch pwned\n#";
 
-    /** Answers as a cluster does in which all is well, so that a script goes on. */
-    private static final String NATS = """
+    /** A fake nats CLI that reports a healthy cluster, so that the runbook continues. */
+    private static final String FAKE_NATS_CLI = """
         #!/bin/sh
         case "$1 $2 $3" in
           "server request jetstream")
@@ -41,7 +42,7 @@ class ForgedPlanTest {
     @TempDir
     private Path home = Path.of("");
 
-    /** The file of one plan for each kind of step. */
+    /** Plans that together contain every kind of step, as YAML. */
     static Stream<String> plans() {
         return Stream.of(
                         "recover 2.10.27",
@@ -63,35 +64,35 @@ class ForgedPlanTest {
 
     @ParameterizedTest
     @MethodSource("plans")
-    void aListThatIsEmpty(String plan) {
+    void aPlanWithAnEmptiedListIsRenderedOrRejected(String plan) {
         List<Forgery.Edit> edits = Forgery.emptied(plan);
 
         assertThat(edits).hasSizeGreaterThan(20);
-        edits.forEach(ForgedPlanTest::shownOrRefused);
+        edits.forEach(ForgedPlanTest::assertRenderedOrRejected);
     }
 
     @ParameterizedTest
     @MethodSource("plans")
-    void aTextThatIsEmptyOrHostile(String plan) {
+    void aPlanWithAnEmptyOrHostileTextIsRenderedOrRejected(String plan) {
         List<Forgery.Edit> edits = Forgery.retold(
-                plan, List.of("", "\n", "-x", PWN, "\u0000\u001b[2J\u202e", "\ud800", "é".repeat(5_000)));
+                plan, List.of("", "\n", "-x", SHELL_INJECTION, "\u0000\u001b[2J\u202e", "\ud800", "é".repeat(5_000)));
 
         assertThat(edits).hasSizeGreaterThan(30);
-        edits.forEach(ForgedPlanTest::shownOrRefused);
+        edits.forEach(ForgedPlanTest::assertRenderedOrRejected);
     }
 
     @ParameterizedTest
     @MethodSource("plans")
-    void aNumberThatIsNone(String plan) {
+    void aPlanWithAnExtremeNumberIsRenderedOrRejected(String plan) {
         String yaml = plan;
         for (long number : new long[] {0, -1, Integer.MAX_VALUE, 999_999_999_999_999_999L, -999_999_999_999_999_999L}) {
-            Forgery.renumbered(yaml, number).forEach(ForgedPlanTest::shownOrRefused);
+            Forgery.renumbered(yaml, number).forEach(ForgedPlanTest::assertRenderedOrRejected);
         }
     }
 
     @ParameterizedTest
     @MethodSource("plans")
-    void theCommandRefusesWithOneSentence(String plan) {
+    void showRejectsAMalformedIdWithOneLine(String plan) {
         String forged = plan.replaceFirst("id: \"sha256:.", "id: \"sha256:x");
 
         Invocation shown = show(forged, "text");
@@ -101,26 +102,26 @@ class ForgedPlanTest {
         assertThat(shown.err()).contains("This is not a valid plan").hasLineCount(1);
     }
 
-    /** The script is run through to its end, whatever fails on the way. */
+    /** The runbook is run to its end, ignoring failures. */
     @ParameterizedTest
     @MethodSource("plans")
-    void noShellDoesWhatAForgedTextSays(String plan) throws Exception {
+    void theShellRunbookDoesNotExecuteForgedText(String plan) throws Exception {
         Path bin = Files.createDirectories(home.resolve("bin"));
-        executable(bin.resolve("nats"), NATS);
+        executable(bin.resolve("nats"), FAKE_NATS_CLI);
         executable(bin.resolve("sleep"), "#!/bin/sh\n");
-        String forged = Forgery.retold(plan, PWN, e -> read(e.yaml()) instanceof PlanCodec.Reading.Good);
+        String forged = Forgery.retold(plan, SHELL_INJECTION, e -> read(e.yaml()) instanceof PlanCodec.Reading.Good);
 
         String script = show(forged, "shell").out();
 
         assertThat(script.split("touch pwned", -1)).hasSizeGreaterThan(50);
-        Path file = Files.writeString(home.resolve("plan.sh"), unstoppable(script));
+        Path file = Files.writeString(home.resolve("plan.sh"), ignoringFailures(script));
         assertThat(sh(bin, "-n", file.toString())).isZero();
         sh(bin, file.toString());
         assertThat(home.resolve("pwned")).as(script).doesNotExist();
         assertThat(home.resolve("end")).as(script).exists();
     }
 
-    private static void shownOrRefused(Forgery.Edit edit) {
+    private static void assertRenderedOrRejected(Forgery.Edit edit) {
         PlanCodec.Reading reading = read(edit.yaml());
         if (reading instanceof PlanCodec.Reading.Good good) {
             PlanView view = new PlanView(good.plan(), good.id(), "plan.yaml");
@@ -153,8 +154,8 @@ class ForgedPlanTest {
         return new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** No failure ends it, and nothing is tried twice. */
-    private static String unstoppable(String script) {
+    /** Changes a runbook so that it neither exits on a failure nor retries. */
+    private static String ignoringFailures(String script) {
         return script.replace("exit 5; }", "}")
                         .replace("limit=$(($(date +%s) + seconds))", "limit=0")
                         .replace("until \"$@\"; do\n", "until \"$@\"; do\n    break\n")

@@ -23,32 +23,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The handbook: its reference is made from the program, its links lead somewhere, and its index leads to every page. */
+/** Checks that the reference pages match the program, that all links resolve, and that the index reaches every page. */
 class HandbookTest {
     private static final Path DOCS = Path.of("src/docs");
-    private static final String MADE = "A test makes this page from the program, so do not edit it.\n";
+    private static final String GENERATED_NOTICE = "A test makes this page from the program, so do not edit it.\n";
     private static final Pattern LINK = Pattern.compile("(?<!`)\\[[^\\]\\n]+(?:\\n[^\\]\\n]+)?]\\(([^)\\s]+)\\)");
     /** Every command has this option, so the page lists it only once. */
     private static final String VERBOSE_OPTION = " +--verbose .*\n(?: {20,}.*\n)*";
 
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
-    /** The options for the login, which many commands have. */
-    private static final Pattern LOGIN =
+    /** The connection options, which the page lists only once. */
+    private static final Pattern CONNECTION_OPTIONS =
             Pattern.compile("  -s, --server=URLS (?s:.*?) --account-context=.*\n(?: {25,}.*\n)*");
 
     @Test
-    void theReferenceOfCommandsIsTheirHelp() {
-        var page = new StringBuilder("# Commands and their options\n\n" + MADE);
+    void theCommandReferenceMatchesTheHelp() {
+        var page = new StringBuilder("# Commands and their options\n\n" + GENERATED_NOTICE);
         String login = "";
         for (List<String> command : HelpTest.commands().toList()) {
             var words = new ArrayList<>(command);
             words.add("--help");
             String help = Invocation.of(words.toArray(new String[0])).out();
-            var m = LOGIN.matcher(help);
-            if (m.find()) {
-                login = m.group();
-                help = m.replaceFirst("      LOGIN                  See [the login](#the-login).\n");
+            var matcher = CONNECTION_OPTIONS.matcher(help);
+            if (matcher.find()) {
+                login = matcher.group();
+                help = matcher.replaceFirst("      LOGIN                  See [the login](#the-login).\n");
             }
             page.append(("\n## stretchc " + String.join(" ", command)).stripTrailing())
                     .append("\n\n```text\n");
@@ -66,27 +66,27 @@ class HandbookTest {
     }
 
     @Test
-    void theReferenceOfTopologiesIsTheirSchema() throws IOException {
+    void theTopologyReferenceMatchesTheSchema() throws IOException {
         JsonNode schema = new ObjectMapper().readTree(Files.readString(Path.of("schema/topology.schema.json")));
-        var page = new StringBuilder("# Keys of a topology\n\n" + MADE + "\n## The file\n\n");
+        var page = new StringBuilder("# Keys of a topology\n\n" + GENERATED_NOTICE + "\n## The file\n\n");
         JsonNode shared = schema.at("/definitions/settings/properties");
-        keys(schema, schema, page);
-        schema.path("definitions").properties().forEach(d -> {
-            page.append("\n## ").append(d.getKey()).append("\n\n");
-            if (d.getValue().has("description")) {
-                page.append(d.getValue().path("description").asText()).append("\n\n");
+        appendKeyTable(schema, schema, page);
+        schema.path("definitions").properties().forEach(definition -> {
+            page.append("\n## ").append(definition.getKey()).append("\n\n");
+            if (definition.getValue().has("description")) {
+                page.append(definition.getValue().path("description").asText()).append("\n\n");
             }
-            ObjectNode keys = d.getValue().deepCopy();
+            ObjectNode keys = definition.getValue().deepCopy();
             ObjectNode own = keys.withObjectProperty("properties");
             int all = own.size();
-            if (!d.getKey().equals("settings")) {
+            if (!definition.getKey().equals("settings")) {
                 shared.properties().forEach(s -> {
                     if (s.getValue().equals(own.path(s.getKey()))) {
                         own.remove(s.getKey());
                     }
                 });
             }
-            keys(schema, keys, page);
+            appendKeyTable(schema, keys, page);
             if (own.size() < all) {
                 page.append("\nAlso the keys of [settings](#settings).\n");
             }
@@ -94,38 +94,38 @@ class HandbookTest {
         new GoldenFile(DOCS.resolve("reference/topology.md")).mustHold(page.toString());
     }
 
-    private static void keys(JsonNode schema, JsonNode object, StringBuilder page) {
+    private static void appendKeyTable(JsonNode schema, JsonNode object, StringBuilder page) {
         page.append("| key | value | default | meaning |\n|---|---|---|---|\n");
-        rows(schema, "", object, page);
-        rows(schema, "[].", object.path("items"), page);
+        appendRows(schema, "", object, page);
+        appendRows(schema, "[].", object.path("items"), page);
     }
 
-    private static void rows(JsonNode schema, String prefix, JsonNode object, StringBuilder page) {
+    private static void appendRows(JsonNode schema, String prefix, JsonNode object, StringBuilder page) {
         Stream.concat(Stream.of(object), alternatives(object))
-                .forEach(o -> o.path("properties").properties().forEach(p -> {
-                    JsonNode key = p.getValue();
+                .forEach(o -> o.path("properties").properties().forEach(property -> {
+                    JsonNode key = property.getValue();
                     if (key.isBoolean() || !(key.has("description") || key.has("$ref"))) {
                         return; // only a condition on a key that has a row already
                     }
-                    boolean must = false;
-                    for (JsonNode r : object.path("required")) {
-                        must |= r.asText().equals(p.getKey());
+                    boolean isRequired = false;
+                    for (JsonNode required : object.path("required")) {
+                        isRequired |= required.asText().equals(property.getKey());
                     }
                     page.append("| `")
                             .append(prefix)
-                            .append(p.getKey())
+                            .append(property.getKey())
                             .append("` | ")
                             .append(type(key))
                             .append(" | ");
-                    page.append(must ? "required" : key.has("default") ? "`" + key.path("default") + "`" : "")
-                            .append(" | ");
+                    String defaultValue = key.has("default") ? "`" + key.path("default") + "`" : "";
+                    page.append(isRequired ? "required" : defaultValue).append(" | ");
                     JsonNode meaning = key.has("description")
                             ? key
                             : schema.at(key.path("$ref").asText().substring(1));
                     page.append(meaning.path("description").asText().replace("|", "\\|"))
                             .append(" |\n");
-                    rows(schema, prefix + p.getKey() + ".", key, page);
-                    rows(schema, prefix + p.getKey() + "[].", key.path("items"), page);
+                    appendRows(schema, prefix + property.getKey() + ".", key, page);
+                    appendRows(schema, prefix + property.getKey() + "[].", key.path("items"), page);
                 }));
     }
 
@@ -155,8 +155,8 @@ class HandbookTest {
     }
 
     @Test
-    void theTableOfReleasesIsWhatPlansRelyOn() {
-        var page = new StringBuilder("# Releases of nats-server\n\n" + MADE + """
+    void theVersionTableMatchesTheServerFacts() {
+        var page = new StringBuilder("# Releases of nats-server\n\n" + GENERATED_NOTICE + """
 
                 Every check and plan is made for the release that runs. These are the facts in which releases differ.
 
@@ -177,7 +177,7 @@ class HandbookTest {
     }
 
     @Test
-    void everyLinkLeadsSomewhereAndTheIndexToEveryPage() throws IOException {
+    void everyLinkResolvesAndTheIndexReachesEveryPage() throws IOException {
         Map<Path, String> pages = new TreeMap<>(Map.of(Path.of("README.md"), Files.readString(Path.of("README.md"))));
         try (Stream<Path> files = Files.walk(DOCS)) {
             for (Path file : files.filter(f -> f.toString().endsWith(".md")).toList()) {
@@ -196,25 +196,24 @@ class HandbookTest {
 
         assertThat(reached)
                 .containsAll(pages.keySet().stream()
-                        .filter(p -> !p.startsWith(DOCS.resolve("codes")) && p.startsWith(DOCS))
+                        .filter(property -> !property.startsWith(DOCS.resolve("codes")) && property.startsWith(DOCS))
                         .toList());
     }
 
-    /** The files that a page links to; they and the headings are there. */
+    /** Returns the targets of a page's links, after asserting that the files and headings exist. */
     private static Stream<Path> links(Path page, Map<Path, String> pages) {
         String text = pages.getOrDefault(page, "").replaceAll("(?ms)^( *)```.*?^\\1```", "");
         return LINK.matcher(text)
                 .results()
-                .map(m -> m.group(1))
+                .map(matcher -> matcher.group(1))
                 .filter(l -> !l.contains("://"))
                 .map(link -> {
                     String[] parts = link.split("#", 2);
-                    Path parent = page.getParent();
                     Path target = parts[0].isEmpty()
                             ? page
-                            : (parent == null ? Path.of(parts[0]) : parent.resolve(parts[0])).normalize();
+                            : page.resolveSibling(parts[0]).normalize();
                     assertThat(target).as("%s links to %s", page, link).exists();
-                    if (page.startsWith(DOCS)) { // the web site has nothing else
+                    if (page.startsWith(DOCS)) { // the web site contains only these files
                         assertThat(target).as("%s links to %s", page, link).startsWith(DOCS);
                     }
                     if (parts.length > 1) {
@@ -229,7 +228,7 @@ class HandbookTest {
     private static List<String> anchors(String text) {
         return HEADING.matcher(text)
                 .results()
-                .map(m -> m.group(1)
+                .map(matcher -> matcher.group(1)
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9_ -]", "")
                         .replace(' ', '-'))

@@ -13,20 +13,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every command, found by what {@code --help} lists, explains itself. */
+/** Tests the help of every command that {@code --help} lists. */
 class HelpTest {
     private static final Pattern LISTED = Pattern.compile("(?m)^  ([a-z-]+)  +\\S");
 
-    /** Commands as the words that call them; the program itself is the empty one. */
+    /** Returns each command as its list of arguments; the top-level command is the empty list. */
     static Stream<List<String>> commands() {
         var found = new ArrayList<List<String>>(List.of(List.of()));
         for (int i = 0; i < found.size(); i++) {
             String help = help(found.get(i)).out();
             int from = help.indexOf("Commands:\n");
-            Matcher m = LISTED.matcher(from < 0 ? "" : help.substring(from));
-            while (m.find()) {
+            Matcher matcher = LISTED.matcher(from < 0 ? "" : help.substring(from));
+            while (matcher.find()) {
                 var longer = new ArrayList<>(found.get(i));
-                longer.add(m.group(1));
+                longer.add(matcher.group(1));
                 found.add(longer);
             }
         }
@@ -34,7 +34,7 @@ class HelpTest {
     }
 
     @Test
-    void theCommandsOfThisStageAreListed() {
+    void helpListsTheMainCommands() {
         assertThat(commands().map(c -> String.join(" ", c)))
                 .contains(
                         "init",
@@ -58,10 +58,10 @@ class HelpTest {
                 .map(w -> PlannedScenario.of(w, "2.10.27").plan().scenario());
     }
 
-    /** `apply` names the command that makes a stale plan anew. */
+    /** {@code apply} suggests this command when a plan is stale. */
     @ParameterizedTest
     @MethodSource("scenarios")
-    void theCommandThatAsksForAPlanIsUnderstood(Scenario scenario) {
+    void theArgumentsOfEveryScenarioCanBeParsed(Scenario scenario) {
         var words = new ArrayList<>(List.of("plan"));
         words.addAll(scenario.words());
         words.addAll(List.of("topologies/stretch.yaml", "--snapshot", "none.json"));

@@ -26,8 +26,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topology that is fine, to hold variants of it against. What a field does to the configurations is learnt from an
- * innocent value in it: each hostile one must do exactly that and nothing else, or be refused with readable findings.
+ * A valid topology from which variants with hostile values are derived. A harmless value shows how a field affects the
+ * compiled files. A hostile value must have exactly that effect, or be rejected with readable diagnostics.
  */
 final class HostileBase {
     private static final Path DIRECTORY = Path.of("src/test/hostile");
@@ -35,8 +35,8 @@ final class HostileBase {
     private static final TopologySchema SCHEMA = Resources.topologySchema();
     private static final ConfigCompiler COMPILER = new ConfigCompiler(Resources.templates());
 
-    /** A value that nothing else in a topology has a part of. */
-    private static final String INNOCENT = "zq7";
+    /** A harmless value that occurs nowhere else in a topology. */
+    private static final String HARMLESS = "zq7";
 
     private final String name;
     private final HostileTopology topology;
@@ -46,8 +46,8 @@ final class HostileBase {
         this.topology = topology;
     }
 
-    /** How many values to try in a field alone whose places depend on one another: that is refused anyway. */
-    private static final int ALONE = 3;
+    /** How many values to try in a referenced field without updating the references, which is rejected anyway. */
+    private static final int VALUES_WITHOUT_REFERENCES = 3;
 
     static List<HostileBase> all() throws IOException {
         var bases = new ArrayList<HostileBase>();
@@ -68,45 +68,47 @@ final class HostileBase {
         return name;
     }
 
-    /** Checks these values in one field, by themselves and, if others refer to it, in all places that do. */
+    /** Checks these values in one field and, if other fields refer to it, also in those. */
     void checkField(String pointer, List<String> values) {
-        String proper = topology.at(pointer);
-        var alone = new Variant(v -> topology.with(pointer, v), proper);
-        var everywhere = new Variant(v -> topology.renamed(pointer, v), proper);
-        if (alone.text(INNOCENT).equals(everywhere.text(INNOCENT))) {
+        String original = topology.at(pointer);
+        var alone = new Variant(v -> topology.with(pointer, v), original);
+        var everywhere = new Variant(v -> topology.renamed(pointer, v), original);
+        if (alone.text(HARMLESS).equals(everywhere.text(HARMLESS))) {
             values.forEach(alone::check);
         } else {
-            values.stream().limit(ALONE).forEach(alone::check);
+            values.stream().limit(VALUES_WITHOUT_REFERENCES).forEach(alone::check);
             values.forEach(everywhere::check);
         }
     }
 
-    /** Checks these as keys beside those that a mapping has. */
+    /** Checks these texts as additional keys of a mapping. */
     void checkKeys(String pointer, List<String> keys) {
         keys.forEach(new Variant(k -> topology.withKey(pointer, k), "")::check);
     }
 
-    /** Checks a value that stands in the text as it is, without escapes. */
+    /** Checks a value that appears unescaped in the YAML text. */
     void checkRaw(String pointer, String value) {
         var variant = new Variant(v -> topology.with(pointer, v), topology.at(pointer));
         variant.check(value, variant.topology.apply(value).raw());
     }
 
     /**
-     * What a field does to the files: those that an innocent value makes. If the schema lets none pass, those of the
-     * proper value, and then numbers may differ too.
+     * The files that a harmless value produces.
+     *
+     * @param exact false if the schema accepts no harmless value, so that the original value was used; numbers may then
+     *     differ, too
      */
-    private record Template(String innocent, Map<String, String> files, boolean exact) {}
+    private record Template(String harmlessValue, Map<String, String> files, boolean exact) {}
 
     /** Topologies that differ from one another only in a value. */
     private static final class Variant {
         private final Function<String, HostileTopology> topology;
-        private final String proper;
+        private final String original;
         private @Nullable Template template;
 
-        Variant(Function<String, HostileTopology> topology, String proper) {
+        Variant(Function<String, HostileTopology> topology, String original) {
             this.topology = topology;
-            this.proper = proper;
+            this.original = original;
         }
 
         String text(String value) {
@@ -120,9 +122,9 @@ final class HostileBase {
         void check(String value, String text) {
             try {
                 TopologyLoader.Loaded loaded = load(text);
-                readable(loaded);
+                assertReportsAreSafe(loaded);
                 if (!loaded.checked().failed()) {
-                    same(template(), files(loaded), value);
+                    assertSameFiles(template(), files(loaded), value);
                 }
             } catch (AssertionError | RuntimeException | StackOverflowError | IOException e) {
                 throw new AssertionError(
@@ -131,19 +133,19 @@ final class HostileBase {
         }
 
         private Template template() {
-            Template known = template == null ? learnt() : template;
+            Template known = template == null ? deriveTemplate() : template;
             template = known;
             return known;
         }
 
-        private Template learnt() {
-            for (String innocent : List.of(INNOCENT, proper + INNOCENT)) {
-                TopologyLoader.Loaded loaded = load(text(innocent));
+        private Template deriveTemplate() {
+            for (String harmlessValue : List.of(HARMLESS, original + HARMLESS)) {
+                TopologyLoader.Loaded loaded = load(text(harmlessValue));
                 if (!loaded.checked().failed()) {
-                    return new Template(innocent, files(loaded), true);
+                    return new Template(harmlessValue, files(loaded), /* exact= */ true);
                 }
             }
-            return new Template(proper, files(load(text(proper))), false);
+            return new Template(original, files(load(text(original))), /* exact= */ false);
         }
     }
 
@@ -159,8 +161,8 @@ final class HostileBase {
         return files;
     }
 
-    /** No report has a character that a terminal or a log would act on, and machines can read theirs. */
-    private static void readable(TopologyLoader.Loaded loaded) throws IOException {
+    /** Asserts that no report contains control characters or secrets, and that the machine formats can be parsed. */
+    private static void assertReportsAreSafe(TopologyLoader.Loaded loaded) throws IOException {
         List<TopologyLoader.Loaded> files = List.of(loaded);
         int findings = loaded.checked().diagnostics().size();
         String text = DiagnosticReporter.render(files, DiagnosticReporter.Format.text, Screen.FILE);
@@ -168,14 +170,14 @@ final class HostileBase {
         String json = DiagnosticReporter.render(files, DiagnosticReporter.Format.json, Screen.FILE);
         String sarif = DiagnosticReporter.render(files, DiagnosticReporter.Format.sarif, Screen.FILE);
 
-        plain(text);
-        plain(github);
+        assertPlainText(text);
+        assertPlainText(github);
         assertThat(github.lines()).hasSize(findings).allMatch(l -> l.startsWith("::"));
         assertThat(JSON.readTree(json).path("diagnostics")).hasSize(findings);
         assertThat(JSON.readTree(sarif).at("/runs/0/results")).hasSize(findings);
     }
 
-    private static void plain(String report) {
+    private static void assertPlainText(String report) {
         assertThat(report.codePoints()
                         .filter(c -> c != '\n' && Messages.acts(c))
                         .toArray())
@@ -187,55 +189,60 @@ final class HostileBase {
         assertThat(report.length()).as("length of the report").isLessThan(100_000);
     }
 
-    private static void same(Template template, Map<String, String> files, String value) throws IOException {
+    private static void assertSameFiles(Template template, Map<String, String> files, String value) throws IOException {
         var expected = new TreeMap<String, String>();
         template.files.forEach((path, text) -> {
             boolean moves = !files.containsKey(path);
-            expected.put(moves ? path.replace(template.innocent, value) : path, text);
+            expected.put(moves ? path.replace(template.harmlessValue, value) : path, text);
         });
         assertThat(files.keySet()).isEqualTo(expected.keySet());
         for (Map.Entry<String, String> file : files.entrySet()) {
             String path = file.getKey();
             assertThat(path).matches("[A-Za-z0-9_.:-]+(/[A-Za-z0-9_.:-]+)*").doesNotContainPattern("(^|/)[.]+(/|$)");
-            String like = Objects.requireNonNull(expected.get(path));
-            if (like.equals(file.getValue())) {
+            String reference = Objects.requireNonNull(expected.get(path));
+            if (reference.equals(file.getValue())) {
                 continue;
             }
             if (path.endsWith(".json")) {
-                sameJson(template, JSON.readTree(like), JSON.readTree(file.getValue()), value);
+                assertSameJson(template, JSON.readTree(reference), JSON.readTree(file.getValue()), value);
             } else {
-                sameTokens(template, ConfTokens.of(like), ConfTokens.of(file.getValue()), value);
+                assertSameTokens(template, ConfTokens.of(reference), ConfTokens.of(file.getValue()), value);
             }
         }
     }
 
-    private static void sameTokens(Template template, List<Token> like, List<Token> is, String value) {
-        for (int i = 0; i < Math.min(like.size(), is.size()); i++) {
-            Kind kind = like.get(i).kind();
-            String text = is.get(i).text();
+    private static void assertSameTokens(Template template, List<Token> reference, List<Token> actual, String value) {
+        for (int i = 0; i < Math.min(reference.size(), actual.size()); i++) {
+            Kind kind = reference.get(i).kind();
+            String text = actual.get(i).text();
             boolean number = !template.exact && kind == Kind.BARE && text.matches("-?[0-9]+(\\.[0-9]+)?");
-            assertThat(is.get(i).kind()).as("kind of token %s, `%s`", i, text).isEqualTo(kind);
+            assertThat(actual.get(i).kind())
+                    .as("kind of token %s, `%s`", i, text)
+                    .isEqualTo(kind);
             if (!number) {
-                sameText(template, like.get(i).text(), text, value);
+                assertSameText(template, reference.get(i).text(), text, value);
             }
         }
-        assertThat(is).hasSameSizeAs(like);
+        assertThat(actual).hasSameSizeAs(reference);
     }
 
-    private static void sameJson(Template template, JsonNode like, JsonNode is, String value) {
-        assertThat(is.getNodeType()).isEqualTo(like.getNodeType());
-        assertThat(is.fieldNames()).toIterable().containsExactlyElementsOf(like::fieldNames);
-        for (Map.Entry<String, JsonNode> field : like.properties()) {
-            sameText(
-                    template, field.getValue().asText(), is.path(field.getKey()).asText(), value);
+    private static void assertSameJson(Template template, JsonNode reference, JsonNode actual, String value) {
+        assertThat(actual.getNodeType()).isEqualTo(reference.getNodeType());
+        assertThat(actual.fieldNames()).toIterable().containsExactlyElementsOf(reference::fieldNames);
+        for (Map.Entry<String, JsonNode> field : reference.properties()) {
+            assertSameText(
+                    template,
+                    field.getValue().asText(),
+                    actual.path(field.getKey()).asText(),
+                    value);
         }
     }
 
-    private static void sameText(Template template, String like, String is, String value) {
-        boolean unchanged = !template.exact && is.equals(like);
-        if (!unchanged && !is.equals(like.replace(template.innocent, value))) {
-            throw new AssertionError(
-                    "a text became " + Messages.of(is) + ", where the innocent value made it " + Messages.of(like));
+    private static void assertSameText(Template template, String reference, String actual, String value) {
+        boolean unchanged = !template.exact && actual.equals(reference);
+        if (!unchanged && !actual.equals(reference.replace(template.harmlessValue, value))) {
+            throw new AssertionError("a text became " + Messages.of(actual) + ", where the innocent value made it "
+                    + Messages.of(reference));
         }
     }
 }

@@ -22,40 +22,45 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Hostile values in every field that the schema knows, and hostile keys in every mapping: each topology is refused with
- * readable findings, or its files say the same as with an innocent value but for the hostile one, which they carry
- * literally, as read back with a tokenizer that shares nothing with the compiler.
+ * Puts hostile values into every field of the schema, and hostile keys into every mapping. Each topology must be
+ * rejected with readable diagnostics, or compile to the same files as with a harmless value, except that they contain
+ * the hostile value literally. {@link ConfTokens} reads the files back.
  */
 class HostileInputTest {
-    /** Of so many cases one is tried by default, and the others by the profile {@code all}. */
-    private static final int SAMPLE = 4;
+    /** One in this many cases runs by default; the profile {@code all} runs the others. */
+    private static final int SAMPLE_INTERVAL = 4;
 
-    private static final int PART = 11;
-    private static final int LONG = 20_000;
+    private static final int ROTATION_INTERVAL = 11;
+    private static final int LONG_TEXT_LENGTH = 20_000;
     private static final int MEGABYTE = 1_000_000;
 
-    /** Where a value can stand. */
-    private record Place(HostileBase base, String pointer) {
+    /** A field of a base topology. */
+    private record Field(HostileBase base, String pointer) {
         Trial trial(List<String> values) {
             return new Trial(base + pointer, v -> base.checkField(pointer, v), values);
         }
 
-        String proper() {
+        String originalValue() {
             return base.topology().at(pointer);
         }
     }
 
-    /** Texts, and what checks each of them in one place. */
+    /** Hostile texts, and the check that puts them into one field. */
     private record Trial(String name, Consumer<List<String>> check, List<String> texts) {}
 
-    /** Each fourth text of all trials, or those that it leaves out. */
-    private static Stream<DynamicTest> tests(List<Trial> trials, boolean sample) {
+    private enum Selection {
+        SAMPLE,
+        REMAINDER
+    }
+
+    private static Stream<DynamicTest> tests(List<Trial> trials, Selection selection) {
         var tests = new ArrayList<DynamicTest>();
         int turn = 0;
         for (Trial trial : trials) {
             var share = new ArrayList<String>();
             for (String text : trial.texts) {
-                if (sample == (turn++ % SAMPLE == 0)) {
+                Selection selectionOfText = turn++ % SAMPLE_INTERVAL == 0 ? Selection.SAMPLE : Selection.REMAINDER;
+                if (selectionOfText == selection) {
                     share.add(text);
                 }
             }
@@ -67,7 +72,7 @@ class HostileInputTest {
     }
 
     @Test
-    void theBasesFillInEveryFieldOfTheSchema() throws IOException {
+    void theBaseTopologiesSetEveryFieldOfTheSchema() throws IOException {
         var filled = new TreeSet<String>();
         for (HostileBase base : HostileBase.all()) {
             TopologyFields.scalars(base.topology().tree()).forEach(p -> filled.add(TopologyFields.field(p)));
@@ -80,27 +85,27 @@ class HostileInputTest {
 
     @TestFactory
     Stream<DynamicTest> aHostileValueIsRefusedOrCarriedLiterally() throws IOException {
-        return tests(hostileValues(), true);
+        return tests(hostileValues(), Selection.SAMPLE);
     }
 
     @TestFactory
     @Tag("exhaustive")
-    Stream<DynamicTest> everyOtherHostileValueIsToo() throws IOException {
-        return tests(hostileValues(), false);
+    Stream<DynamicTest> everyRemainingHostileValueIsRefusedOrCarriedLiterally() throws IOException {
+        return tests(hostileValues(), Selection.REMAINDER);
     }
 
     /**
-     * The places of one kind, such as all those where a certificate's file is named, share among them the values that
-     * the kind meets: what is sharp to the grammar always, the rest by turns.
+     * Distributes the hostile values over the fields of each kind, such as all certificate files. Every kind gets the
+     * values with syntax characters; the other values rotate between kinds.
      */
     private static List<Trial> hostileValues() throws IOException {
         var trials = new ArrayList<Trial>();
         Map<String, Predicate<String>> rules = TopologyFields.rules(schema());
         int turn = 0;
-        for (List<Place> places : places().values()) {
-            Place first = places.get(0);
-            Predicate<String> passes = rules.getOrDefault(TopologyFields.field(first.pointer), v -> true);
-            List<String> values = values(first.proper(), turn++, passes);
+        for (List<Field> places : fieldsByKind().values()) {
+            Field first = places.get(0);
+            Predicate<String> schemaAccepts = rules.getOrDefault(TopologyFields.field(first.pointer), v -> true);
+            List<String> values = values(first.originalValue(), turn++, schemaAccepts);
             for (int p = 0; p < places.size(); p++) {
                 int from = p;
                 List<String> share = Stream.iterate(
@@ -113,7 +118,7 @@ class HostileInputTest {
         return trials;
     }
 
-    /** In the text itself, that is, where editors see them: the reading of YAML is the same for every field. */
+    /** Uses only a few fields, since YAML is read in the same way for all of them. */
     @TestFactory
     Stream<DynamicTest> aHostileCharacterThatIsNotEscapedIsRefusedOrCarriedLiterally() throws IOException {
         HostileBase base = HostileBase.all().get(0);
@@ -126,16 +131,16 @@ class HostileInputTest {
 
     @TestFactory
     Stream<DynamicTest> aHostileKeyIsRefusedOrCarriedLiterally() throws IOException {
-        return tests(hostileKeys(), true);
+        return tests(hostileKeys(), Selection.SAMPLE);
     }
 
     @TestFactory
     @Tag("exhaustive")
-    Stream<DynamicTest> everyOtherHostileKeyIsToo() throws IOException {
-        return tests(hostileKeys(), false);
+    Stream<DynamicTest> everyRemainingHostileKeyIsRefusedOrCarriedLiterally() throws IOException {
+        return tests(hostileKeys(), Selection.REMAINDER);
     }
 
-    /** The free-form mappings meet every key, the others some of what is sharp. */
+    /** Free-form mappings get every hostile key; the others get a few with syntax characters. */
     private static List<Trial> hostileKeys() throws IOException {
         var trials = new ArrayList<Trial>();
         var kinds = new TreeSet<String>();
@@ -143,7 +148,7 @@ class HostileInputTest {
             for (String pointer : TopologyFields.mappings(base.topology().tree())) {
                 boolean free = pointer.equals("/defaults/extra") || pointer.endsWith("/metadata");
                 if (free || pointer.startsWith("/defaults/extra/") || kinds.add(TopologyFields.field(pointer + "/"))) {
-                    List<String> keys = free ? HostileValues.ALL : HostileValues.SHARP.subList(0, 5);
+                    List<String> keys = free ? HostileValues.ALL : HostileValues.SYNTAX.subList(0, 5);
                     trials.add(new Trial(base + pointer, k -> base.checkKeys(pointer, k), keys));
                 }
             }
@@ -153,80 +158,82 @@ class HostileInputTest {
 
     @TestFactory
     Stream<DynamicTest> aLongTextIsRefusedOrCarriedLiterally() throws IOException {
-        return tests(longTexts(), true);
+        return tests(longTexts(), Selection.SAMPLE);
     }
 
     @TestFactory
     @Tag("exhaustive")
-    Stream<DynamicTest> everyOtherLongTextIsToo() throws IOException {
-        return tests(longTexts(), false);
+    Stream<DynamicTest> everyRemainingLongTextIsRefusedOrCarriedLiterally() throws IOException {
+        return tests(longTexts(), Selection.REMAINDER);
     }
 
-    /** The proper value over and over, which is the worst for a pattern, or another long text. */
+    /** Repeats the original value, which is the worst case for a field with a pattern, or else another text. */
     private static List<Trial> longTexts() throws IOException {
         var trials = new ArrayList<Trial>();
         Map<String, Predicate<String>> rules = TopologyFields.rules(schema());
         int turn = 0;
-        for (List<Place> places : places().values()) {
-            Place place = places.get(0);
-            boolean formed = rules.containsKey(TopologyFields.field(place.pointer));
+        for (List<Field> places : fieldsByKind().values()) {
+            Field place = places.get(0);
+            boolean hasPattern = rules.containsKey(TopologyFields.field(place.pointer));
             String piece = HostileValues.PIECES.get(turn++ % HostileValues.PIECES.size());
-            trials.add(place.trial(List.of(HostileValues.repeated(formed ? place.proper() : piece, LONG))));
+            trials.add(place.trial(
+                    List.of(HostileValues.repeated(hasPattern ? place.originalValue() : piece, LONG_TEXT_LENGTH))));
         }
         return trials;
     }
 
     @TestFactory
-    Stream<DynamicTest> aMegabyteIsRefusedOrCarriedLiterally() throws IOException {
-        return tests(megabytes(), true);
+    Stream<DynamicTest> aMegabyteTextIsRefusedOrCarriedLiterally() throws IOException {
+        return tests(megabytes(), Selection.SAMPLE);
     }
 
     @TestFactory
     @Tag("exhaustive")
-    Stream<DynamicTest> everyOtherMegabyteIsToo() throws IOException {
-        return tests(megabytes(), false);
+    Stream<DynamicTest> everyRemainingMegabyteTextIsRefusedOrCarriedLiterally() throws IOException {
+        return tests(megabytes(), Selection.REMAINDER);
     }
 
-    /** Of four kinds, in the one field that takes that much. */
+    /** Four texts of a megabyte, in the only field that accepts that much. */
     private static List<Trial> megabytes() throws IOException {
-        Place place = new Place(HostileBase.all().get(0), "/defaults/extra/ping_interval");
+        Field place = new Field(HostileBase.all().get(0), "/defaults/extra/ping_interval");
         return HostileValues.PIECES.stream()
                 .limit(4)
                 .map(piece -> place.trial(List.of(HostileValues.repeated(piece, MEGABYTE))))
                 .toList();
     }
 
-    /** Of the whole corpus, what is sharp, and of the rest a part that changes from turn to turn. */
-    private static List<String> values(String proper, int turn, Predicate<String> passes) {
+    /** Chooses the values with syntax characters, and a share of the others that depends on the turn. */
+    private static List<String> values(String original, int turn, Predicate<String> schemaAccepts) {
         var chosen = new LinkedHashSet<String>();
         for (int i = 0; i < HostileValues.ALL.size(); i++) {
             String value = HostileValues.ALL.get(i);
-            boolean sharp = HostileValues.SHARP.contains(value);
-            String around = (i + turn) % 2 == 0 ? proper + value : value + proper;
-            if (sharp && passes.test(value)) {
+            boolean isSyntax = HostileValues.SYNTAX.contains(value);
+            String combined = (i + turn) % 2 == 0 ? original + value : value + original;
+            if (isSyntax && schemaAccepts.test(value)) {
                 chosen.add(value);
             }
-            if ((sharp && i % 2 == turn % 2 && passes.test(around)) || (i + turn) % PART == 0) {
-                chosen.add((i + turn) % 3 == 0 ? value : around);
+            if ((isSyntax && i % 2 == turn % 2 && schemaAccepts.test(combined))
+                    || (i + turn) % ROTATION_INTERVAL == 0) {
+                chosen.add((i + turn) % 3 == 0 ? value : combined);
             }
         }
         return List.copyOf(chosen);
     }
 
-    /** Every place by its kind: fields of one name under one rule of the schema. */
-    private static Map<String, List<Place>> places() throws IOException {
+    /** Groups the fields by kind: the same name and the same schema rule. */
+    private static Map<String, List<Field>> fieldsByKind() throws IOException {
         Map<String, String> kinds = TopologyFields.kinds(schema());
-        Map<String, Map<String, Place>> all = new TreeMap<>();
+        Map<String, Map<String, Field>> all = new TreeMap<>();
         for (HostileBase base : HostileBase.all()) {
             for (String pointer : TopologyFields.scalars(base.topology().tree())) {
                 String field = TopologyFields.field(pointer);
                 String free = pointer.replaceFirst(".*/(extra|metadata)/.*", "$1");
                 String kind = field.endsWith("*") ? free : kinds.getOrDefault(field, field);
                 String place = pointer.replaceAll("/[0-9]+(?=/|$)", "/[]");
-                all.computeIfAbsent(kind, k -> new LinkedHashMap<>()).putIfAbsent(place, new Place(base, pointer));
+                all.computeIfAbsent(kind, k -> new LinkedHashMap<>()).putIfAbsent(place, new Field(base, pointer));
             }
         }
-        var lists = new TreeMap<String, List<Place>>();
+        var lists = new TreeMap<String, List<Field>>();
         all.forEach((kind, places) -> lists.put(kind, List.copyOf(places.values())));
         return lists;
     }

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
-/** A topology with every field filled in, to put other values into. Texts are JSON, which is YAML too. */
+/** A topology that sets every field, for substituting values. It is written as JSON, which is also YAML. */
 record HostileTopology(JsonNode tree) {
     private static final ObjectMapper ESCAPED =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
@@ -41,7 +41,7 @@ record HostileTopology(JsonNode tree) {
         return new HostileTopology(copy);
     }
 
-    /** The topology with a name changed in every place that has it, so that what refers to it finds it. */
+    /** Replaces a name everywhere, so that references to it stay valid. */
     HostileTopology renamed(String pointer, String value) {
         String name = at(pointer);
         JsonNode copy = tree.deepCopy();
@@ -53,7 +53,7 @@ record HostileTopology(JsonNode tree) {
         return new HostileTopology(copy);
     }
 
-    /** The topology with another key beside the one at a pointer. */
+    /** Adds a key to the mapping at a pointer. */
     HostileTopology withKey(String pointer, String key) {
         JsonNode copy = tree.deepCopy();
         ((ObjectNode) copy.at(pointer)).put(key, "innocent");
@@ -69,12 +69,12 @@ record HostileTopology(JsonNode tree) {
         }
     }
 
-    /** The text with everything but ASCII as escapes. */
+    /** Writes the topology with all non-ASCII characters escaped. */
     String escaped() {
         return text(ESCAPED);
     }
 
-    /** The text with characters as they are, where YAML allows that. */
+    /** Writes the topology with as few escapes as YAML allows. */
     String raw() {
         return text(RAW);
     }

@@ -92,16 +92,16 @@ final class HostileValues {
             "nats://user:secret@host:4222",
             "a".repeat(300));
 
-    /** What ends or opens something in the grammar of configurations. */
-    static final List<String> SHARP = List.of("\"", "'", "\\", "\n", "$VAR", "{", "}", "#", "include x");
+    /** The values that open or close a construct in nats-server's configuration grammar. */
+    static final List<String> SYNTAX = List.of("\"", "'", "\\", "\n", "$VAR", "{", "}", "#", "include x");
 
-    /** Texts to repeat: what is long to some is also deep, or slow, to others. */
+    /** Texts that, when repeated, may cause deep recursion or slow matching. */
     static final List<String> PIECES =
             List.of("\"", "://:", "\ud83d\ude00", "a.", "a", "/", "{server}", "1s", " ", ":", "'\\");
 
     private HostileValues() {}
 
-    /** About as many characters of this text over and over, as JSON writes them. */
+    /** Repeats a text to about this many characters, counted with JSON escapes. */
     static String repeated(String text, int characters) {
         int escapes = (int) text.chars().filter(c -> c == '"' || c == '\\').count();
         String piece = text.isEmpty() ? "a" : text;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Configurations as Windows saves them. nats-server takes none of these but the last (2.10.27, 2.15.3). */
+/** Configurations in encodings that Windows writes. nats-server reads only the last one (2.10.27, 2.15.3). */
 class ImportEncodingTest {
     @TempDir
     Path home = Path.of("");
@@ -27,14 +27,15 @@ class ImportEncodingTest {
         "UTF-8, \uFEFF, 1, is saved as UTF-8 with a byte-order mark (BOM)",
         "UTF-8, '', 0, mean the same as these files"
     })
-    void anEncodingThatNoServerReadsIsNamed(String charset, String mark, int code, String said) throws IOException {
+    void importNamesAnEncodingThatNatsServerCannotRead(
+            String charset, String mark, int expectedExitCode, String expectedMessage) throws IOException {
         Path file = Files.writeString(
                 home.resolve("n1.conf"),
                 mark + "server_name: n1\r\nport: 4300\r\njetstream { store_dir: /data }\r\n",
                 Charset.forName(charset));
         var err = new StringWriter();
 
-        int ended = Main.run(
+        int exitCode = Main.run(
                 new PrintWriter(new StringWriter()),
                 new PrintWriter(err),
                 InputStream.nullInputStream(),
@@ -43,7 +44,7 @@ class ImportEncodingTest {
                 "import",
                 file.toString());
 
-        assertThat(err.toString()).contains(said);
-        assertThat(ended).isEqualTo(code);
+        assertThat(err.toString()).contains(expectedMessage);
+        assertThat(exitCode).isEqualTo(expectedExitCode);
     }
 }

@@ -9,7 +9,7 @@ import java.io.StringWriter;
 import java.util.Map;
 
 /**
- * One run of the command line inside this process, without a terminal.
+ * One run of the command line without a terminal. The factories run it inside this process.
  *
  * @param out everything on standard output
  * @param err everything on standard error

@@ -9,6 +9,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -25,12 +27,12 @@ class LabFetchCommandTest {
         return run(Map.of(), arguments);
     }
 
-    /** Without PATH no source but the release can do anything, and no test here lets that one be tried. */
+    /** Without PATH, only the official download could work, and no test here lets it be tried. */
     private int run(Map<String, String> more, String... arguments) {
         var environment = new TreeMap<>(Map.of("STRETCHC_CACHE", directory.toString()));
         environment.putAll(more);
-        var line = new java.util.ArrayList<>(java.util.List.of("lab", "fetch"));
-        line.addAll(java.util.List.of(arguments));
+        var line = new ArrayList<>(List.of("lab", "fetch"));
+        line.addAll(List.of(arguments));
         return Main.run(
                 new PrintWriter(out),
                 new PrintWriter(err),
@@ -48,7 +50,7 @@ class LabFetchCommandTest {
     }
 
     @Test
-    void printsThePathsInTheOrderAskedFor() throws Exception {
+    void fetchPrintsPathsInTheOrderOfTheArguments() throws Exception {
         Path old = cached("2.9.10");
         Path now = cached("2.15.1");
 
@@ -58,7 +60,7 @@ class LabFetchCommandTest {
     }
 
     @Test
-    void listsWhatIsHere() throws Exception {
+    void listPrintsTheCachedBinaries() throws Exception {
         Path old = cached("2.9.10");
         Path now = cached("2.15.1");
 
@@ -69,7 +71,7 @@ class LabFetchCommandTest {
     }
 
     @Test
-    void listsAsJsonAndSaysWhatIsMissing() throws Exception {
+    void listAsJsonIncludesMissingVersions() throws Exception {
         Path old = cached("2.9.10");
 
         assertThat(run("--list", "--format", "json", "2.9.10", "2.12")).isEqualTo(6);
@@ -88,7 +90,7 @@ class LabFetchCommandTest {
     }
 
     @Test
-    void endsWithSixAndAWayOutWhenOneCannotBeHad() throws Exception {
+    void aFailedFetchExitsWithCode6AndARemedy() throws Exception {
         assertThat(run("2.15.1", "--from", "go")).isEqualTo(6);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString())
@@ -99,7 +101,7 @@ class LabFetchCommandTest {
     }
 
     @Test
-    void aVariableThatNamesNothingIsAnError() {
+    void aMissingBinaryInTheEnvironmentVariableIsAnError() {
         assertThat(run(Map.of("STRETCHC_NATS_SERVER", "/nowhere/nats-server"), "--list"))
                 .isEqualTo(6);
         assertThat(err.toString())
@@ -108,7 +110,7 @@ class LabFetchCommandTest {
     }
 
     @Test
-    void refusesWrongUsage() {
+    void invalidArgumentsExitWithCode2() {
         assertThat(run()).isEqualTo(2);
         assertThat(run("latest")).isEqualTo(2);
         assertThat(run("2.12", "--from", "go")).isEqualTo(2);
@@ -123,7 +125,7 @@ class LabFetchCommandTest {
     }
 
     @Test
-    void explainsItself() {
+    void helpShowsAnExampleAndTheVariables() {
         assertThat(run("--help")).isZero();
         assertThat(out.toString()).contains("stretchc lab fetch 2.12.15").contains("STRETCHC_NATS_SERVER");
     }

@@ -13,14 +13,14 @@ class LabNetworkOptionsTest {
     /** A drill passes its distance on to {@code lab up} in this form. */
     @ParameterizedTest
     @CsvSource({"40, 0, 0", "40, 5, 1", "0, 0, 0.5", "0, 0, 0"})
-    void aDistanceIsReadAsItIsWritten(int delay, int jitter, double loss) throws Exception {
+    void aFormattedDistanceParsesToTheSameValue(int delay, int jitter, double loss) throws Exception {
         Distance distance = Distance.of(Duration.ofMillis(delay), Duration.ofMillis(jitter), loss);
 
         assertThat(parsed("--netns " + distance).distance()).isEqualTo(distance);
     }
 
     @Test
-    void aDelayAloneIsEnough() throws Exception {
+    void delayWithoutJitterOrLossIsAccepted() throws Exception {
         assertThat(parsed("--netns --delay 40ms").distance())
                 .isEqualTo(new Distance(Duration.ofMillis(40), Duration.ZERO, 0));
     }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** YM106: a file over 10 MB is refused before anybody tries to read it as YAML. */
+/** YM106: a file over 10 MB is refused before it is parsed. */
 class LargeFileTest {
     private static final int LIMIT = 10 * 1024 * 1024;
 
@@ -31,7 +31,7 @@ class LargeFileTest {
     }
 
     @Test
-    void soIsStandardInput() {
+    void standardInputOverTheLimitIsRefused() {
         var run = Invocation.of(new ByteArrayInputStream(bytes(LIMIT + 1)), "validate", "-");
 
         assertThat(run.out()).contains("error YM106");

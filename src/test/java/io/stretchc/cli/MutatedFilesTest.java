@@ -15,12 +15,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
@@ -31,14 +29,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Files of every kind that is read, changed at random: each ends with a documented exit code, never with a bug. Half of
- * them get the checksum of their new content, so that what lies behind it is reached too.
+ * Mutates every kind of input file at random. Each command must end with a documented exit code, never with an internal
+ * error. Half of the files get a valid checksum, so that the code behind that check is reached too.
  */
 class MutatedFilesTest {
-    private static final String NOWHERE = "nats://127.0.0.1:1";
+    private static final String CLOSED_PORT_URL = "nats://127.0.0.1:1";
     private static final String STRETCH = "topologies/stretch.yaml";
     private static final Path PLAN = Path.of("src/test/golden/plan/recover-2.10.27.yaml");
-    private static final List<String> WORDS = List.of(
+    private static final List<String> FRAGMENTS = List.of(
             "0",
             "-1",
             "99999999999999999999",
@@ -62,7 +60,7 @@ class MutatedFilesTest {
     @TempDir
     private static Path home = Path.of("");
 
-    /** A kind of file, one that is right, and the commands that read it. */
+    /** A kind of input file, with a valid example and the commands that read it. */
     enum Kind {
         TOPOLOGY(
                 "t.yaml",
@@ -82,10 +80,10 @@ class MutatedFilesTest {
                 "ok-to-stop us_1 " + STRETCH + " --snapshot FILE",
                 "plan failback " + STRETCH + " --snapshot FILE",
                 "diff FILE " + STRETCH),
-        LEDGER("l.jsonl", "lab audit --ledger FILE --patience 1s --user a --password b -s " + NOWHERE),
+        LEDGER("l.jsonl", "lab audit --ledger FILE --patience 1s --user a --password b -s " + CLOSED_PORT_URL),
         ARCHIVE("a.zip", "observe --archive FILE"),
-        CONTEXT("c.json", "observe --context FILE -s " + NOWHERE),
-        CREDS("u.creds", "observe --creds FILE -s " + NOWHERE),
+        CONTEXT("c.json", "observe --context FILE -s " + CLOSED_PORT_URL),
+        CREDS("u.creds", "observe --creds FILE -s " + CLOSED_PORT_URL),
         BACKUP("b/APP/foo/backup.json", "restore-stream HOME/b --check"),
         MANIFEST("b/APP/foo/stretchc.json", "restore-stream HOME/b --check"),
         STREAM("b/APP/foo/stream.arc.s2", "restore-stream HOME/b --check");
@@ -98,7 +96,7 @@ class MutatedFilesTest {
             this.commands = String.join("\n", commands);
         }
 
-        byte[] whole(Path file) throws Exception {
+        byte[] validContent(Path file) throws Exception {
             return switch (this) {
                 case TOPOLOGY -> Files.readAllBytes(Path.of(STRETCH));
                 case CONFIGURATION -> Files.readAllBytes(Path.of("out/PROD/servers/east_1.conf"));
@@ -108,14 +106,15 @@ class MutatedFilesTest {
                 case LEDGER -> bytes(LEDGER_LINES);
                 case ARCHIVE -> Files.readAllBytes(Path.of("src/test/resources/archive/gathered-2.10.27.zip"));
                 case CONTEXT ->
-                    bytes("{\"description\":\"x\",\"url\":\"" + NOWHERE + "\",\"user\":\"a\",\"password\":\"b\"}");
+                    bytes("{\"description\":\"x\",\"url\":\"" + CLOSED_PORT_URL
+                            + "\",\"user\":\"a\",\"password\":\"b\"}");
                 case CREDS -> bytes(CREDENTIALS);
                 case BACKUP, MANIFEST, STREAM -> backup(file);
             };
         }
 
         /** Gives changed content the checksum that a file of this kind has. */
-        byte[] sealed(byte[] changed) {
+        byte[] withValidChecksum(byte[] changed) {
             return switch (this) {
                 case PLAN -> sealedPlan(changed);
                 case SNAPSHOT -> sealedSnapshot(changed);
@@ -141,29 +140,29 @@ class MutatedFilesTest {
 
     @ParameterizedTest
     @EnumSource
-    void aChangedFileIsReadOrRefused(Kind kind) throws Exception {
-        all(kind, 40);
+    void aMutatedFileIsReadOrRefused(Kind kind) throws Exception {
+        checkMutations(kind, 40);
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("exhaustive")
-    void soAreFiveThousand(Kind kind) throws Exception {
-        all(kind, 5_000);
+    void fiveThousandMutatedFilesAreReadOrRefused(Kind kind) throws Exception {
+        checkMutations(kind, 5_000);
     }
 
-    private static void all(Kind kind, int number) throws Exception {
+    private static void checkMutations(Kind kind, int number) throws Exception {
         Path file = home.resolve(kind.name);
         Files.createDirectories(file.getParent());
-        byte[] whole = kind.whole(file);
+        byte[] original = kind.validContent(file);
         List<String> commands = kind.commands.lines().toList();
         for (int i = 0; i < number; i++) {
             var random = new Random(i);
-            byte[] changed = whole;
+            byte[] changed = original;
             for (int change = random.nextInt(4); change >= 0; change--) {
-                changed = changed(changed, random);
+                changed = mutate(changed, random);
             }
-            Files.write(file, random.nextBoolean() ? kind.sealed(changed) : changed);
+            Files.write(file, random.nextBoolean() ? kind.withValidChecksum(changed) : changed);
             String command = commands.get(i % commands.size())
                     .replace("FILE", file.toString())
                     .replace("HOME", home.toString());
@@ -176,25 +175,25 @@ class MutatedFilesTest {
         }
     }
 
-    private static byte[] changed(byte[] whole, Random random) {
-        if (whole.length == 0) {
-            return whole;
+    private static byte[] mutate(byte[] original, Random random) {
+        if (original.length == 0) {
+            return original;
         }
-        int at = random.nextInt(whole.length);
-        int length = Math.min(whole.length - at, 1 + random.nextInt(random.nextBoolean() ? 4 : 200));
+        int offset = random.nextInt(original.length);
+        int length = Math.min(original.length - offset, 1 + random.nextInt(random.nextBoolean() ? 4 : 200));
         byte[] piece = switch (random.nextInt(5)) {
             case 0 -> new byte[] {(byte) random.nextInt(256)};
-            case 1, 2 -> bytes(WORDS.get(random.nextInt(WORDS.size())));
+            case 1, 2 -> bytes(FRAGMENTS.get(random.nextInt(FRAGMENTS.size())));
             case 3 -> {
-                int from = random.nextInt(whole.length);
-                yield Arrays.copyOfRange(whole, from, Math.min(whole.length, from + 1 + random.nextInt(200)));
+                int from = random.nextInt(original.length);
+                yield Arrays.copyOfRange(original, from, Math.min(original.length, from + 1 + random.nextInt(200)));
             }
             default -> new byte[0];
         };
         var all = new ByteArrayOutputStream();
-        all.write(whole, 0, at);
+        all.write(original, 0, offset);
         all.writeBytes(piece);
-        all.write(whole, at + length, whole.length - at - length);
+        all.write(original, offset + length, original.length - offset - length);
         return all.toByteArray();
     }
 
@@ -203,16 +202,13 @@ class MutatedFilesTest {
             String[] lines = text.split("\n", 4);
             return lines.length < 4
                     ? text
-                    : lines[0] + "\n" + lines[1] + "\nid: \"sha256:" + sha256(lines[3]) + "\"\n" + lines[3];
+                    : lines[0] + "\n" + lines[1] + "\nid: \"sha256:" + JournalChecksums.sha256(lines[3]) + "\"\n"
+                            + lines[3];
         });
     }
 
     private static String sealedJournal(String text) {
-        try {
-            return text.lines().allMatch(line -> line.endsWith("}")) ? Seal.of(text) : text;
-        } catch (java.security.NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return text.lines().allMatch(line -> line.endsWith("}")) ? JournalChecksums.of(text) : text;
     }
 
     private static byte[] sealedSnapshot(byte[] changed) {
@@ -229,14 +225,6 @@ class MutatedFilesTest {
 
     private static byte[] resealed(byte[] changed, UnaryOperator<String> seal) {
         return bytes(seal.apply(new String(changed, StandardCharsets.UTF_8)));
-    }
-
-    private static String sha256(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes(text)));
-        } catch (java.security.NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private static byte[] snapshot() {

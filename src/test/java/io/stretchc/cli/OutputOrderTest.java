@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a terminal both streams are seen as one; standard output is buffered, standard error is not. */
+/** A terminal shows both streams as one, although standard output is buffered and standard error is not. */
 class OutputOrderTest {
     @Test
     void theSummaryComesAfterTheFindings() {
@@ -34,7 +34,7 @@ class OutputOrderTest {
     }
 
     @Test
-    void aPlanThatGoesToATerminalIsASummary(@TempDir Path directory) throws IOException {
+    void planPrintsASummaryOnATerminal(@TempDir Path directory) throws IOException {
         Path topology = Files.writeString(directory.resolve("t.yaml"), Topologies.STRETCH);
         Path snapshot = directory.resolve("s.json");
         try (OutputStream to = Files.newOutputStream(snapshot)) {
@@ -49,7 +49,7 @@ class OutputOrderTest {
                 new PrintWriter(err),
                 InputStream.nullInputStream(),
                 Map.of(),
-                new Terminal(true, true, 80),
+                Terminal.of("out,err,80"),
                 words);
 
         assertThat(out.toString()).contains("Steps\n  1. Count the servers").doesNotContain("format:");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code plan} checks {@code --from} against the digests that servers report, and writes a plan without changes too. */
+/** {@code plan} checks {@code --from} against the digests that servers report, and also writes an empty plan. */
 class PlanBaselineTest {
     private static final String VERSION = "2.12.15";
     private static final String BEFORE = Topologies.STRETCH

@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server that the topology no longer has still runs: only the topology before says where. */
+/** A server that the topology no longer declares still runs, and only the previous topology has its host. */
 class PlanFromTest {
     @TempDir
     Path work;
 
     @Test
-    void aPurgeKnowsAServerThatLeftFromTheTopologyBefore() throws IOException {
+    void purgeTakesTheHostOfARemovedServerFromThePreviousTopology() throws IOException {
         String now = Topologies.STRETCH
                 + "lifecycle: { kind: command, start: [start, \"{host}\"], stop: [stop, \"{host}\"] }\n";
         Path topology = Files.writeString(work.resolve("new.yaml"), now);

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Ordinary changes of the example topologies, drawn at random, are planned for healthy clusters: each gives a plan, nothing
- * to do, or a refusal that says how to go on.
+ * Plans random, ordinary changes of the example topologies for healthy clusters. Each must give a plan, nothing to do,
+ * or a refusal with a remedy.
  */
 class RandomChangesTest {
     private static final List<String> FILES = List.of("stretch", "three-site", "cross-region");
@@ -51,18 +51,18 @@ class RandomChangesTest {
     private int planned;
 
     @Test
-    void eachGivesAPlanOrAWayOut() throws Exception {
+    void everyRandomChangeGivesAPlanOrARemedy() throws Exception {
         int number = Integer.getInteger("changes", 40);
-        var wrong = new ArrayList<String>();
+        var failures = new ArrayList<String>();
         for (int seed = 0; seed < number; seed++) {
-            change(seed, wrong);
+            planRandomChange(seed, failures);
         }
-        assertThat(wrong).isEmpty();
+        assertThat(failures).isEmpty();
         assertThat(planned).as("of %s changes", number).isGreaterThan(number / 3);
     }
 
-    private void change(int seed, List<String> wrong) throws Exception {
-        var random = new Random(seed * 0x9E3779B97F4A7C15L); // neighbouring seeds begin alike
+    private void planRandomChange(int seed, List<String> failures) throws Exception {
+        var random = new Random(seed * 0x9E3779B97F4A7C15L); // consecutive seeds would give similar first numbers
         String version = pick(VERSIONS, random);
         String file = pick(FILES, random);
         List<String> before = streams(
@@ -72,14 +72,14 @@ class RandomChangesTest {
                         .toList(),
                 random);
         var after = new ArrayList<>(before);
-        var done = new ArrayList<String>();
+        var edits = new ArrayList<String>();
         for (int edit = random.nextInt(3); edit >= 0; edit--) {
-            done.add(edit(after, 9 - edit, random));
+            edits.add(edit(after, 9 - edit, random));
         }
         Path old = Files.writeString(home.resolve("old.yaml"), String.join("\n", before) + "\n");
         Path now = Files.writeString(home.resolve("new.yaml"), String.join("\n", after) + "\n");
         if (Invocation.of("validate", now.toString()).exit() != 0) {
-            return; // no topology
+            return; // the edits made the topology invalid
         }
         Path snapshot = home.resolve("snapshot.json");
         try (var out = Files.newOutputStream(snapshot)) {
@@ -100,11 +100,11 @@ class RandomChangesTest {
         if (run.exit() == 0) {
             planned++;
         } else if (run.exit() != 4 || run.err().contains("could not be carried out to its end")) {
-            wrong.add("seed " + seed + ", " + file + " " + version + ", " + done + ": " + run.err());
+            failures.add("seed " + seed + ", " + file + " " + version + ", " + edits + ": " + run.err());
         }
     }
 
-    /** Streams of all sizes in all placements, and without one. */
+    /** Adds streams with random replica counts and placements. */
     private static List<String> streams(List<String> lines, Random random) {
         var all = new ArrayList<>(lines);
         String account = lines.stream().anyMatch(l -> l.contains("account: acc1")) ? "acc1" : "APP";
@@ -143,7 +143,9 @@ class RandomChangesTest {
         int stream = pick(streams, random);
         switch (random.nextInt(7)) {
             case 0 -> {
-                lines.set(server, elsewhere(line, number).replace("name: " + name + ",", "name: new_" + number + ","));
+                lines.set(
+                        server,
+                        withOtherPorts(line, number).replace("name: " + name + ",", "name: new_" + number + ","));
                 lines.replaceAll(l -> l.replace("for: " + name + ",", "for: new_" + number + ","));
                 return "rename " + name;
             }
@@ -155,7 +157,7 @@ class RandomChangesTest {
             case 2 -> {
                 lines.add(
                         server + 1,
-                        elsewhere(line, number)
+                        withOtherPorts(line, number)
                                 .replace("name: " + name + ",", "name: new_" + number + ",")
                                 .replaceFirst("tags: \\[.*?\\]", "tags: [" + tags + "]"));
                 return "add one with [" + tags + "] beside " + name;
@@ -185,7 +187,7 @@ class RandomChangesTest {
         }
     }
 
-    private static String elsewhere(String server, int number) {
+    private static String withOtherPorts(String server, int number) {
         return server.replaceFirst(
                 "ports: \\{.*?}",
                 "ports: { client: 390" + number + ", cluster: 391" + number + ", monitor: 392" + number + " }");
@@ -223,17 +225,17 @@ class RandomChangesTest {
         }
         var peers = new TreeSet<>(nodes.keySet());
         var meta = new Meta(peers, peers.size(), peers, new TreeMap<>(), false, pick(names, random));
-        ClusterSnapshot seen = Projection.of(
+        ClusterSnapshot projected = Projection.of(
                 Worlds.world(
                         "unique:", nodes, List.of(), meta, streams, new TreeSet<>(), new TreeSet<>(), new TreeSet<>()),
                 topology.backbone().name());
         return new ClusterSnapshot(
-                seen.cluster(),
-                seen.domain(),
-                seen.servers(),
-                seen.meta(),
-                seen.streams().stream().map(s -> configured(s, topology)).toList(),
-                seen.gaps());
+                projected.cluster(),
+                projected.domain(),
+                projected.servers(),
+                projected.meta(),
+                projected.streams().stream().map(s -> configured(s, topology)).toList(),
+                projected.gaps());
     }
 
     private static StreamState configured(StreamState s, ResolvedTopology topology) {

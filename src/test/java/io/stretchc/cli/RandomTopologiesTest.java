@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** No command that works without servers ends with an internal error on a valid topology. {@code -Dtopologies=N} tries more. */
+/** Runs the offline commands on random valid topologies. {@code -Dtopologies=N} tries more. */
 class RandomTopologiesTest {
     private static final int USAGE = 2;
     private static final int INTERNAL_ERROR = 70;

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a person sees on terminals of 80 and 200 columns. */
+/** Line wrapping on terminals of 80 and 200 columns. */
 class ScreenTest {
-    /** What is never broken: a name, a value, or a command that may be copied. */
-    private static final Pattern WORD = Pattern.compile("(?:.*: )?stretchc .*|\\S*`[^`]*`\\S*|\\S+");
+    /** Text that is never wrapped: a name, a value, or a command to copy. */
+    private static final Pattern UNBREAKABLE = Pattern.compile("(?:.*: )?stretchc .*|\\S*`[^`]*`\\S*|\\S+");
 
     @TempDir
     static Path home;
@@ -57,14 +57,16 @@ class ScreenTest {
                 "explain --versions",
                 "apply --help",
             })
-    void linesAreAsLongAsTheTerminalIsWide(String command) {
+    void outputWrapsAtTheTerminalWidth(String command) {
         List<String> narrow = screen(command, 80);
         List<String> wide = screen(command, 200);
 
         assertThat(narrow)
-                .allMatch(l -> l.length() <= 80 || WORD.matcher(l.strip()).matches());
+                .allMatch(
+                        l -> l.length() <= 80 || UNBREAKABLE.matcher(l.strip()).matches());
         assertThat(wide)
-                .allMatch(l -> l.length() <= 200 || WORD.matcher(l.strip()).matches());
+                .allMatch(
+                        l -> l.length() <= 200 || UNBREAKABLE.matcher(l.strip()).matches());
         assertThat(wide).anyMatch(l -> l.length() > 100).hasSizeLessThan(narrow.size());
     }
 
@@ -79,7 +81,7 @@ class ScreenTest {
                 new PrintWriter(shown),
                 InputStream.nullInputStream(),
                 Map.of("NO_COLOR", "1"),
-                new Terminal(true, true, columns),
+                Terminal.of("out,err," + columns),
                 words.toArray(String[]::new));
         return shown.toString().lines().toList();
     }

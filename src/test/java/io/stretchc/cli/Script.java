@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -21,24 +22,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A session at the command line. The comment of the archive holds one directive a line; the archive's files lie in an
- * empty directory, for which {@code $WORK} stands in arguments and outputs. After {@code exec} come directives about it:
+ * Runs a test script in the txtar format. The archive's comment has one directive per line. Its files are extracted
+ * into an empty directory, which arguments and expected output call {@code $WORK}.
  *
  * <pre>
- *   exec stretchc ARGS   run in this process; ends with 0 unless `exit` follows
- *   exit N               the exit code
- *   stdout F, stderr F   the whole output is that of the archive's file F; `-` for none at all
- *   stdin F              standard input of the next exec
- *   exists P, absent P   whether there is a file or directory
- *   cmp P F              the file P holds what the archive's file F says
- *   files P F            the files below P, sorted, are the lines of F
- *   save P, same P       remember all files below P with their contents and times; nothing of that has changed
+ *   exec stretchc ARGS   run in this process; must exit with 0 unless `exit` follows
+ *   exit N               assert the exit code of the last exec
+ *   stdout F, stderr F   assert that the output equals the archive's file F; `-` for no output
+ *   stdin F              use F as standard input of the next exec
+ *   exists P, absent P   assert whether a file or directory exists
+ *   cmp P F              assert that the file P equals the archive's file F
+ *   files P F            assert that the sorted files below P are the lines of F
+ *   save P, same P       record the contents and times of all files below P; assert that they are unchanged
  *   append P TEXT        add a line to a file
  *   replace P OLD NEW    replace the only occurrence of a text in a file
- *   bytes P HEX          write a file that is no text
- *   remove P, mkdir P    take a file away, make a directory
- *   id P                 $ID stands in arguments for the id of the plan P, without its `sha256:`
- *   seal P               make a journal of lines without sums, in which $ID stands for that id
+ *   bytes P HEX          write a binary file
+ *   remove P, mkdir P    delete a file, create a directory
+ *   id P                 set $ID to the id of the plan P, without its `sha256:`
+ *   seal P               substitute $ID in the journal P, and add the checksums of its lines
  * </pre>
  */
 final class Script {
@@ -51,7 +52,7 @@ final class Script {
     private final SortedMap<String, String> saved = new TreeMap<>();
     private final Map<String, String> rewritten = new LinkedHashMap<>();
     private byte[] input = new byte[0];
-    private Invocation last = new Invocation(0, "", "");
+    private Invocation lastInvocation = new Invocation(0, "", "");
     private boolean exitSeen = true;
     private String id = "";
 
@@ -72,14 +73,14 @@ final class Script {
             number++;
             if (!line.isBlank() && !line.startsWith("#")) {
                 try {
-                    directive(words(line));
+                    runDirective(splitWords(line));
                 } catch (AssertionError e) {
                     throw new AssertionError(
-                            path + ":" + number + ": " + line + "\n" + e.getMessage() + "\n" + last, e);
+                            path + ":" + number + ": " + line + "\n" + e.getMessage() + "\n" + lastInvocation, e);
                 }
             }
         }
-        succeeded();
+        assertDefaultExitCode();
         if (!rewritten.isEmpty()) {
             var files = new LinkedHashMap<>(archive.files());
             files.putAll(rewritten);
@@ -88,59 +89,66 @@ final class Script {
         }
     }
 
-    private void directive(List<String> w) throws IOException {
-        switch (w.get(0)) {
-            case "exec" -> exec(w);
+    private void runDirective(List<String> words) throws IOException {
+        switch (words.get(0)) {
+            case "exec" -> exec(words);
             case "exit" -> {
                 exitSeen = true;
-                assertThat(last.exit()).isEqualTo(Integer.parseInt(w.get(1)));
+                assertThat(lastInvocation.exit()).isEqualTo(Integer.parseInt(words.get(1)));
             }
-            case "stdout" -> output(last.out(), w.get(1));
-            case "stderr" -> output(last.err(), w.get(1));
-            case "stdin" -> input = text(w.get(1)).getBytes(StandardCharsets.UTF_8);
-            case "exists" -> assertThat(at(w)).exists();
-            case "absent" -> assertThat(at(w)).doesNotExist();
-            case "cmp" -> output(Files.readString(at(w)), w.get(2));
-            case "files" -> output(String.join("", tree(at(w)).keySet()), w.get(2));
-            case "save" -> saved.putAll(tree(at(w)));
-            case "same" -> assertThat(tree(at(w))).isEqualTo(saved);
-            case "append" -> Files.writeString(at(w), Files.readString(at(w)) + w.get(2) + "\n");
-            case "replace" -> replace(at(w), w.get(2), w.get(3));
-            case "bytes" -> Files.write(at(w), HexFormat.of().parseHex(w.get(2)));
-            case "remove" -> Files.delete(at(w));
-            case "id" -> id = id(at(w));
+            case "stdout" -> assertOutput(lastInvocation.out(), words.get(1));
+            case "stderr" -> assertOutput(lastInvocation.err(), words.get(1));
+            case "stdin" -> input = archivedFile(words.get(1)).getBytes(StandardCharsets.UTF_8);
+            case "exists" -> assertThat(pathArgument(words)).exists();
+            case "absent" -> assertThat(pathArgument(words)).doesNotExist();
+            case "cmp" -> assertOutput(Files.readString(pathArgument(words)), words.get(2));
+            case "files" ->
+                assertOutput(String.join("", snapshotTree(pathArgument(words)).keySet()), words.get(2));
+            case "save" -> saved.putAll(snapshotTree(pathArgument(words)));
+            case "same" -> assertThat(snapshotTree(pathArgument(words))).isEqualTo(saved);
+            case "append" ->
+                Files.writeString(pathArgument(words), Files.readString(pathArgument(words)) + words.get(2) + "\n");
+            case "replace" -> replace(pathArgument(words), words.get(2), words.get(3));
+            case "bytes" -> Files.write(pathArgument(words), HexFormat.of().parseHex(words.get(2)));
+            case "remove" -> Files.delete(pathArgument(words));
+            case "id" -> id = readPlanId(pathArgument(words));
             case "seal" ->
-                Files.writeString(at(w), sealed(Files.readString(at(w)).replace("$ID", id)));
-            case "mkdir" -> Files.createDirectories(at(w));
-            default -> fail("there is no directive " + w.get(0));
+                Files.writeString(
+                        pathArgument(words),
+                        JournalChecksums.of(
+                                Files.readString(pathArgument(words)).replace("$ID", id)));
+            case "mkdir" -> Files.createDirectories(pathArgument(words));
+            default -> fail("there is no directive " + words.get(0));
         }
     }
 
-    private void exec(List<String> w) {
-        succeeded();
-        assertThat(w.get(1)).isEqualTo("stretchc");
-        String[] args = w.stream().skip(2).map(this::expanded).toArray(String[]::new);
-        last = Invocation.of(new ByteArrayInputStream(input), args);
+    private void exec(List<String> words) {
+        assertDefaultExitCode();
+        assertThat(words.get(1)).isEqualTo("stretchc");
+        String[] args = words.stream().skip(2).map(this::expandVariables).toArray(String[]::new);
+        lastInvocation = Invocation.of(new ByteArrayInputStream(input), args);
         input = new byte[0];
         exitSeen = false;
     }
 
-    /** A run that nothing was said about must have ended well. */
-    private void succeeded() {
+    /** Asserts exit code 0 for an {@code exec} that no {@code exit} directive followed. */
+    private void assertDefaultExitCode() {
         if (!exitSeen) {
-            assertThat(last.exit()).as("exit code of the last exec: %s", last).isZero();
+            assertThat(lastInvocation.exit())
+                    .as("exit code of the last exec: %s", lastInvocation)
+                    .isZero();
         }
     }
 
-    private void output(String actual, String file) {
+    private void assertOutput(String actual, String file) {
         String text = actual.replace(work.toString(), "$WORK");
         if (file.equals("-")) {
             assertThat(text).isEmpty();
-        } else if (!text.equals(text(file))) {
+        } else if (!text.equals(archivedFile(file))) {
             if (GoldenFile.rewriting()) {
                 rewritten.put(file, text);
             } else {
-                assertThat(text).isEqualTo(text(file));
+                assertThat(text).isEqualTo(archivedFile(file));
             }
         }
     }
@@ -153,7 +161,7 @@ final class Script {
         Files.writeString(file, text.replace(old, next));
     }
 
-    private SortedMap<String, String> tree(Path directory) throws IOException {
+    private SortedMap<String, String> snapshotTree(Path directory) throws IOException {
         var tree = new TreeMap<String, String>();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -165,38 +173,30 @@ final class Script {
         return tree;
     }
 
-    private String text(String name) {
+    private String archivedFile(String name) {
         String text = rewritten.getOrDefault(name, archive.files().get(name));
-        return text == null && GoldenFile.rewriting() ? "" : java.util.Objects.requireNonNull(text, name);
+        return text == null && GoldenFile.rewriting() ? "" : Objects.requireNonNull(text, name);
     }
 
-    private Path at(List<String> w) {
-        return Path.of(expanded(w.get(1)));
+    private Path pathArgument(List<String> words) {
+        return Path.of(expandVariables(words.get(1)));
     }
 
-    private String expanded(String word) {
+    private String expandVariables(String word) {
         return word.replace("$WORK", work.toString()).replace("$ID", id);
     }
 
-    private static String sealed(String lines) {
-        try {
-            return Seal.of(lines);
-        } catch (java.security.NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+    private static String readPlanId(Path plan) throws IOException {
+        Matcher matcher = ID.matcher(Files.readString(plan));
+        assertThat(matcher.find()).isTrue();
+        return matcher.group(1);
     }
 
-    private static String id(Path plan) throws IOException {
-        Matcher m = ID.matcher(Files.readString(plan));
-        assertThat(m.find()).isTrue();
-        return m.group(1);
-    }
-
-    private static List<String> words(String line) {
+    private static List<String> splitWords(String line) {
         var words = new ArrayList<String>();
-        Matcher m = WORD.matcher(line);
-        while (m.find()) {
-            words.add(m.group(1) == null ? m.group(2) : m.group(1));
+        Matcher matcher = WORD.matcher(line);
+        while (matcher.find()) {
+            words.add(matcher.group(1) == null ? matcher.group(2) : matcher.group(1));
         }
         return words;
     }

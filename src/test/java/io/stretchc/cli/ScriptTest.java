@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands as a user meets them: see {@link Script} for the language of {@code src/test/scripts}. */
+/** Runs the scripts in {@code src/test/scripts}; {@link Script} describes their language. */
 class ScriptTest {
     private static final Path SCRIPTS = Path.of("src/test/scripts");
 
@@ -20,7 +20,7 @@ class ScriptTest {
     Path temporary = Path.of("");
 
     @TestFactory
-    Stream<DynamicTest> everyScriptRunsAsWritten() throws IOException {
+    Stream<DynamicTest> everyScriptPasses() throws IOException {
         try (Stream<Path> all = Files.list(SCRIPTS)) {
             return all.sorted().toList().stream()
                     .map(s -> DynamicTest.dynamicTest(s.getFileName().toString(), () -> run(s)));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One file with ten faults of reading, form and meaning: ten findings, at the places, in every format. */
+/** One file with ten syntax, schema and semantic mistakes gives ten diagnostics at the right lines, in every format. */
 class TenFaultsTest {
     private static final Path DIRECTORY = Path.of("src/test/golden/ten-faults");
     private static final Path TOPOLOGY = DIRECTORY.resolve("topology.yaml");
@@ -23,7 +23,7 @@ class TenFaultsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"text", "json", "sarif", "github"})
-    void reportsTenInEachFormat(String format) {
+    void validateReportsAllTenDiagnosticsInEachFormat(String format) {
         var run = Invocation.of("validate", TOPOLOGY.toString(), "--format", format);
 
         assertThat(run.exit()).isEqualTo(1);
@@ -66,12 +66,12 @@ class TenFaultsTest {
             assertThat(ids).contains(result.path("ruleId").asText());
             assertThat(result.path("level").asText()).isIn("error", "warning", "note");
             assertThat(result.at("/message/text").asText()).isNotBlank();
-            place(result.path("locations").path(0));
-            result.path("relatedLocations").forEach(TenFaultsTest::place);
+            assertValidLocation(result.path("locations").path(0));
+            result.path("relatedLocations").forEach(TenFaultsTest::assertValidLocation);
         }
     }
 
-    private static void place(JsonNode location) {
+    private static void assertValidLocation(JsonNode location) {
         JsonNode region = location.at("/physicalLocation/region");
 
         assertThat(location.at("/physicalLocation/artifactLocation/uri").asText())
@@ -98,7 +98,7 @@ class TenFaultsTest {
     }
 
     @Test
-    void theFolderHoldsNothingElse() throws IOException {
+    void theGoldenDirectoryHasNoUnusedFiles() throws IOException {
         try (var files = Files.list(DIRECTORY)) {
             assertThat(files.map(f -> f.getFileName().toString())).containsExactlyInAnyOrderElementsOf(withTopology());
         }

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A plan names its topology without the directory, so {@code apply} looks for it in a few places only. */
+/** A plan names its topology without the directory, so {@code apply} searches only a few directories. */
 class TopologyElsewhereTest {
     @Test
-    void planSaysWhenApplyDoesNotFindTheTopology(@TempDir Path home) throws Exception {
+    void planSuggestsTheTopologyOptionIfApplyWouldNotFindTheFile(@TempDir Path home) throws Exception {
         Path topology = Files.writeString(home.resolve("own.yaml"), Topologies.STRETCH);
         try (var out = Files.newOutputStream(home.resolve("lost.json"))) {
             new SnapshotCodec()

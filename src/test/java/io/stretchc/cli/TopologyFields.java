@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Fields of topologies as patterns such as {@code /sites/[]/servers/[]/tags/[]}: those that the schema knows, and those
- * that a document has. What is free-form, {@code extra} and {@code metadata}, counts as one field below its name.
+ * Lists the fields of the schema or of a document, as patterns such as {@code /sites/[]/servers/[]/tags/[]}. The
+ * free-form mappings {@code extra} and {@code metadata} count as one field each.
  */
 final class TopologyFields {
     private static final Set<String> FREE = Set.of("extra", "metadata");
@@ -33,14 +33,14 @@ final class TopologyFields {
         return fields.found;
     }
 
-    /** What a pattern or a choice of the schema lets pass, by the field that has one. */
+    /** Returns which values the schema accepts, for each field that has a pattern or an enum. */
     static Map<String, Predicate<String>> rules(JsonNode schema) {
         var fields = new TopologyFields(schema);
         fields.walk(schema, "", "");
         return fields.rules;
     }
 
-    /** What is the same for two fields of one name under one rule, by the field. */
+    /** Returns a key for each field that is equal for fields with the same name and schema rule. */
     static Map<String, String> kinds(JsonNode schema) {
         var fields = new TopologyFields(schema);
         fields.walk(schema, "", "");

@@ -14,21 +14,21 @@ record Txtar(String comment, Map<String, String> files) {
     private static final Pattern MARKER = Pattern.compile("(?m)^-- (\\S+) --\\n");
 
     static Txtar parse(String text) {
-        Matcher m = MARKER.matcher(text);
+        Matcher marker = MARKER.matcher(text);
         var files = new LinkedHashMap<String, String>();
         String comment = text;
         String name = "";
         int from = 0;
-        while (m.find()) {
-            comment = keep(text.substring(from, m.start()), name, comment, files);
-            name = m.group(1);
-            from = m.end();
+        while (marker.find()) {
+            comment = addSection(text.substring(from, marker.start()), name, comment, files);
+            name = marker.group(1);
+            from = marker.end();
         }
-        comment = keep(text.substring(from), name, comment, files);
+        comment = addSection(text.substring(from), name, comment, files);
         return new Txtar(comment, files);
     }
 
-    private static String keep(String part, String name, String comment, Map<String, String> files) {
+    private static String addSection(String part, String name, String comment, Map<String, String> files) {
         if (name.isEmpty()) {
             return part;
         }
@@ -38,7 +38,6 @@ record Txtar(String comment, Map<String, String> files) {
         return comment;
     }
 
-    /** The archive as text again. */
     String render() {
         var text = new StringBuilder(comment);
         files.forEach((name, content) ->

@@ -36,13 +36,13 @@ final class WatcherTest {
     }
 
     @Test
-    void aFileHoldsTheChanges() {
+    void appendModePrintsOnlyTextsThatChanged() {
         assertThat(watched(Watcher.Mode.APPEND_CHANGES, "a\n", "a\n", "out of reach\n", "a\n"))
                 .isEqualTo("a\n\nout of reach\n\na\n");
     }
 
     @Test
-    void onATerminalEachBlockTakesThePlaceOfTheOneBefore() {
+    void redrawModeOverwritesThePreviousText() {
         assertThat(watched(Watcher.Mode.REDRAW, "aa\nb\n", "c\n"))
                 .isEqualTo("\u001b[2J\u001b[Haa\u001b[K\nb\u001b[K\n\u001b[J\u001b[Hc\u001b[K\n\u001b[J");
     }

@@ -25,22 +25,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands of a topology's {@code lifecycle}, run as real processes that write down how they were called. */
+/** Runs {@code lifecycle} commands as real processes that record their arguments. */
 @DisabledOnOs(OS.WINDOWS)
 class CommandDriverTest {
+    private static final boolean REACHABLE = true;
     private static final ServerName SERVER = new ServerName("us_1");
     private static final List<String> NONE = List.of();
-    private static final StartServer START = new StartServer(SERVER, Role.SERVER, new SiteName("us"), false);
-    private static final StartServer START_EMPTY = new StartServer(SERVER, Role.SERVER, new SiteName("us"), true);
+    private static final StartServer START =
+            new StartServer(SERVER, Role.SERVER, new SiteName("us"), /* blank= */ false);
+    private static final StartServer START_EMPTY =
+            new StartServer(SERVER, Role.SERVER, new SiteName("us"), /* blank= */ true);
     private static final StopServer STOP = new StopServer(SERVER, Role.SERVER);
-    private static final UpgradeServer UPGRADE =
-            new UpgradeServer(SERVER, Role.SERVER, new ServerVersion(2, 10, 27), new ServerVersion(2, 12, 15), false);
+    private static final UpgradeServer UPGRADE = new UpgradeServer(
+            SERVER, Role.SERVER, new ServerVersion(2, 10, 27), new ServerVersion(2, 12, 15), /* guarded= */ false);
     private static final RestartServer RESTART = new RestartServer(SERVER, Role.SERVER);
 
     @TempDir
@@ -61,23 +65,23 @@ class CommandDriverTest {
     }
 
     @Test
-    void theFormerConfigurationIsPutBackByItsCommand() throws IOException {
+    void revertSucceedsOnlyWithARevertCommand() throws IOException {
         CommandDriver driver =
-                driver(commands(NONE, NONE, NONE, NONE, NONE, NONE, recorded("revert", "{host}", "{server}")));
+                driver(commands(NONE, NONE, NONE, NONE, NONE, NONE, recordingCommand("revert", "{host}", "{server}")));
 
         assertThat(driver.revert(SERVER)).isTrue();
-        assertThat(driver(with(NONE, NONE)).revert(SERVER)).isFalse();
+        assertThat(driver(startAndStop(NONE, NONE)).revert(SERVER)).isFalse();
     }
 
     @Test
-    void placeholdersAreFilledInAndEveryWordStaysOne() throws IOException {
-        CommandDriver driver =
-                driver(with(start("{server}", "at={site}", "{host}", "{store}", "{config}", "{server}{server}"), NONE));
+    void placeholdersAreSubstitutedWithoutSplittingArguments() throws IOException {
+        CommandDriver driver = driver(startAndStop(
+                recordingStart("{server}", "at={site}", "{host}", "{store}", "{config}", "{server}{server}"), NONE));
 
         Outcome outcome = driver.start(START);
 
         assertThat(outcome).isInstanceOf(Outcome.Acted.class);
-        assertThat(called("start"))
+        assertThat(recordedArguments("start"))
                 .containsExactly(
                         "us_1",
                         "at=us",
@@ -87,55 +91,56 @@ class CommandDriverTest {
                         "us_1us_1");
     }
 
-    /** There is no shell that could read a second command in it, and what fills a placeholder is not filled again. */
+    /** No shell parses the arguments, and a substituted value is not expanded again. */
     @Test
-    void whatAWordHoldsIsNeverACommand() throws IOException {
+    void shellSyntaxInAnArgumentIsNotExecuted() throws IOException {
         cluster = Topologies.resolve(Topologies.STRETCH.replace("./data/{server}", home + "/{{server}; touch pwned"))
                 .backbone();
-        CommandDriver driver = driver(with(start("$(touch pwned)", "; touch pwned", "{store}"), NONE));
+        CommandDriver driver = driver(startAndStop(recordingStart("$(touch pwned)", "; touch pwned", "{store}"), NONE));
 
         driver.start(START);
 
-        assertThat(called("start"))
+        assertThat(recordedArguments("start"))
                 .startsWith("$(touch pwned)", "; touch pwned")
                 .hasSize(3);
         assertThat(Path.of("pwned")).doesNotExist();
     }
 
     @Test
-    void aReserveIsStartedWithItsOwnConfiguration() throws IOException {
+    void aStandInIsStartedWithItsOwnConfiguration() throws IOException {
         cluster = LostSite.RICH.backbone();
-        CommandDriver driver = driver(with(start("{config}"), NONE));
+        CommandDriver driver = driver(startAndStop(recordingStart("{config}"), NONE));
 
-        driver.start(new StartServer(SERVER, Role.STAND_IN, new SiteName("emea"), true));
+        driver.start(new StartServer(SERVER, Role.STAND_IN, new SiteName("emea"), /* blank= */ true));
 
-        assertThat(called("start")).singleElement().asString().endsWith("/stand-ins/us_1.conf");
+        assertThat(recordedArguments("start")).singleElement().asString().endsWith("/stand-ins/us_1.conf");
     }
 
     @Test
     void aRestartStopsFirst() throws IOException {
         Path order = home.resolve("order");
-        CommandDriver driver = driver(with(
+        CommandDriver driver = driver(startAndStop(
                 List.of("/bin/sh", "-c", "echo start >> '" + order + "'"),
                 List.of("/bin/sh", "-c", "echo stop >> '" + order + "'")));
 
-        assertThat(driver.restart(RESTART, true)).isInstanceOf(Outcome.Acted.class);
+        assertThat(driver.restart(RESTART, REACHABLE)).isInstanceOf(Outcome.Acted.class);
 
         assertThat(order).hasContent("stop\nstart\n");
     }
 
     @Test
-    void whatDoesNotStopIsNotStarted() throws IOException {
-        CommandDriver driver = driver(with(start("{server}"), List.of("/bin/sh", "-c", "exit 3")));
+    void aRestartDoesNotStartIfTheStopFails() throws IOException {
+        CommandDriver driver = driver(startAndStop(recordingStart("{server}"), List.of("/bin/sh", "-c", "exit 3")));
 
-        assertThat(driver.restart(RESTART, true)).isInstanceOf(Outcome.Failed.class);
+        assertThat(driver.restart(RESTART, REACHABLE)).isInstanceOf(Outcome.Failed.class);
 
         assertThat(home.resolve("start.called")).doesNotExist();
     }
 
     @Test
-    void aCommandThatFailsIsToldWithItsEndAndItsOutput() throws IOException {
-        CommandDriver driver = driver(with(NONE, List.of("/bin/sh", "-c", "echo the disk is full >&2; exit 3")));
+    void aFailedCommandIsReportedWithItsExitCodeAndOutput() throws IOException {
+        CommandDriver driver =
+                driver(startAndStop(NONE, List.of("/bin/sh", "-c", "echo the disk is full >&2; exit 3")));
 
         assertThat(driver.stop(STOP))
                 .isInstanceOf(Outcome.Failed.class)
@@ -147,7 +152,7 @@ class CommandDriverTest {
     void aFailureShowsTheEndOfTheOutputLineByLine() {
         String script = "seq 500; printf 'cloning ssh://git@host/repo\\r\\nFATAL: no space\\n' >&2; exit 3";
 
-        assertThat(driver(with(NONE, List.of("/bin/sh", "-c", script))).stop(STOP))
+        assertThat(driver(startAndStop(NONE, List.of("/bin/sh", "-c", script))).stop(STOP))
                 .asString()
                 .contains("    500\n    cloning ssh://git@host/repo\n    FATAL: no space\nIt exited with code 3.")
                 .doesNotContain("    1\n");
@@ -157,18 +162,19 @@ class CommandDriverTest {
     void aStoreIsSetAsideOnlyBeforeAStartThatNeedsItEmpty() throws IOException {
         storeConfirmedEmpty = false;
         List<String> start = List.of("test", "-e", home + "/aside.called");
-        CommandDriver driver = driver(settingAside(recorded("aside", "{store}", "{run}"), start));
+        CommandDriver driver = driver(settingAside(recordingCommand("aside", "{store}", "{run}"), start));
 
         driver.start(START);
         assertThat(home.resolve("aside.called")).doesNotExist();
 
         assertThat(driver.start(START_EMPTY)).isInstanceOf(Outcome.Acted.class);
-        assertThat(called("aside")).containsExactly(home + "/a store/us_1", RUN);
+        assertThat(recordedArguments("aside")).containsExactly(home + "/a store/us_1", RUN);
     }
 
     @Test
     void aServerIsNotStartedIfItsStoreCannotBeSetAside() throws IOException {
-        assertThat(driver(settingAside(List.of("false"), start("{server}"))).start(START_EMPTY))
+        assertThat(driver(settingAside(List.of("false"), recordingStart("{server}")))
+                        .start(START_EMPTY))
                 .isInstanceOf(Outcome.Failed.class);
 
         assertThat(home.resolve("start.called")).doesNotExist();
@@ -178,23 +184,24 @@ class CommandDriverTest {
     void withoutSetAsideAnEmptyStoreNeedsAConfirmation() throws IOException {
         storeConfirmedEmpty = false;
 
-        assertThat(driver(with(start("{server}"), NONE)).start(START_EMPTY)).isInstanceOf(Outcome.Failed.class);
+        assertThat(driver(startAndStop(recordingStart("{server}"), NONE)).start(START_EMPTY))
+                .isInstanceOf(Outcome.Failed.class);
 
         assertThat(home.resolve("start.called")).doesNotExist();
     }
 
-    /** More than a pipe holds: a command whose output nobody read would wait for ever. */
+    /** The output is larger than a pipe's buffer, so the command would block if it were not read. */
     @Test
-    void aCommandThatTalksALotIsNotHeldUp() throws IOException {
-        CommandDriver driver = driver(
-                with(NONE, List.of("/bin/sh", "-c", "i=0; while [ $i -lt 20000 ]; do echo line $i; i=$((i+1)); done")));
+    void aCommandWithLargeOutputDoesNotBlock() throws IOException {
+        CommandDriver driver = driver(startAndStop(
+                NONE, List.of("/bin/sh", "-c", "i=0; while [ $i -lt 20000 ]; do echo line $i; i=$((i+1)); done")));
 
         assertThat(driver.stop(STOP)).isInstanceOf(Outcome.Acted.class);
     }
 
     @Test
     void aCommandThatIsMissingIsNamed() throws IOException {
-        CommandDriver driver = driver(with(NONE, List.of(home + "/no-such-command")));
+        CommandDriver driver = driver(startAndStop(NONE, List.of(home + "/no-such-command")));
 
         assertThat(driver.stop(STOP))
                 .isInstanceOf(Outcome.Failed.class)
@@ -203,8 +210,8 @@ class CommandDriverTest {
     }
 
     @Test
-    void aPersonIsAskedAboutAServerWithoutADeclaration() throws IOException {
-        CommandDriver driver = driver(with(start("{server}"), recorded("stop", "{server}")));
+    void stoppingAnUndeclaredServerIsAManualStep() throws IOException {
+        CommandDriver driver = driver(startAndStop(recordingStart("{server}"), recordingCommand("stop", "{server}")));
         var stop = new StopServer(new ServerName("us_9"), Role.SERVER);
 
         assertThat(driver.foreseen(stop))
@@ -214,7 +221,7 @@ class CommandDriverTest {
         assertThat(home.resolve("stop.called")).doesNotExist();
     }
 
-    /** The compiled files no longer have it, so its configuration comes from the plan, and goes when it is stopped. */
+    /** The server is no longer compiled, so its file is recreated from the plan, and deleted when it stops. */
     @Test
     void aServerThatLeavesIsReloadedAndStoppedByItsFormerDeclaration() throws IOException {
         var us9 = new ServerName("us_9");
@@ -224,25 +231,25 @@ class CommandDriverTest {
                 List.of(ServerModel.former(us9, Role.SERVER, new SiteName("us"), "10.1.1.9", "/data/us_9")));
         CommandDriver driver = driver(commands(
                 NONE,
-                recorded("stop", "{host}", "{server}"),
+                recordingCommand("stop", "{host}", "{server}"),
                 NONE,
-                recorded("reload", "{host}", "{config}"),
+                recordingCommand("reload", "{host}", "{config}"),
                 NONE,
                 NONE,
                 NONE));
         Path file = home.resolve("out/STRETCH/servers/us_9.conf");
 
         assertThat(driver.retag(new RetagServer(us9, List.of("!jetstream")))).isInstanceOf(Outcome.Acted.class);
-        assertThat(called("reload")).containsExactly("10.1.1.9", file.toString());
+        assertThat(recordedArguments("reload")).containsExactly("10.1.1.9", file.toString());
         assertThat(file).hasContent(text.replace("ha:1", "!jetstream"));
 
         assertThat(driver.stop(new StopServer(us9, Role.SERVER))).isInstanceOf(Outcome.Acted.class);
-        assertThat(called("stop")).containsExactly("10.1.1.9", "us_9");
+        assertThat(recordedArguments("stop")).containsExactly("10.1.1.9", "us_9");
         assertThat(file).doesNotExist();
     }
 
     @Test
-    void aReleaseIsInstalledBeforeTheServerStops() throws IOException {
+    void anUpgradeInstallsBeforeItStopsTheServer() throws IOException {
         Path order = home.resolve("order");
         CommandDriver driver = driver(commands(
                 List.of("/bin/sh", "-c", "echo start >> '" + order + "'"),
@@ -253,46 +260,48 @@ class CommandDriverTest {
                 List.of("/bin/sh", "-c", "echo \"install $0\" >> '" + order + "'", "{version}"),
                 NONE));
 
-        assertThat(driver.upgrade(UPGRADE, true)).isInstanceOf(Outcome.Acted.class);
+        assertThat(driver.upgrade(UPGRADE, REACHABLE)).isInstanceOf(Outcome.Acted.class);
 
         assertThat(order).hasContent("install 2.12.15\nstop\nstart\n");
     }
 
     @Test
-    void aPersonInstallsAReleaseForWhichThereIsNoCommand() throws IOException {
-        CommandDriver driver = driver(with(start("{server}"), recorded("stop", "{server}")));
+    void anUpgradeWithoutAnInstallCommandIsAManualStep() throws IOException {
+        CommandDriver driver = driver(startAndStop(recordingStart("{server}"), recordingCommand("stop", "{server}")));
 
         assertThat(driver.foreseen(UPGRADE)).get().asString().contains("`lifecycle.install`");
-        assertThat(driver.upgrade(UPGRADE, true)).isInstanceOf(Outcome.ByPerson.class);
+        assertThat(driver.upgrade(UPGRADE, REACHABLE)).isInstanceOf(Outcome.ByPerson.class);
         assertThat(home.resolve("stop.called")).doesNotExist();
     }
 
-    /** A stand-in beside a server: such a command would stop, or overwrite, the server that has the data. */
+    /** The stand-in shares its host with a server, which such a command would stop or overwrite instead. */
     @Test
-    void aCommandThatKnowsOnlyTheHostIsNotRunForAReserveBesideAServer() throws IOException {
+    void aCommandThatNamesOnlyTheHostIsNotRunForAStandbyOnASharedHost() throws IOException {
         cluster = LostSite.RICH.backbone();
-        CommandDriver driver = driver(with(start("{host}", "{config}"), recorded("stop", "{host}")));
+        CommandDriver driver =
+                driver(startAndStop(recordingStart("{host}", "{config}"), recordingCommand("stop", "{host}")));
 
         assertThat(driver.stop(new StopServer(SERVER, Role.STAND_IN))).isInstanceOf(Outcome.ByPerson.class);
         assertThat(home.resolve("stop.called")).doesNotExist();
     }
 
     @Test
-    void whatWouldFailIsForeseen() throws IOException {
-        assertThat(driver(with(List.of("no-such-command"), NONE)).foreseen(START))
+    void aMissingProgramOrConfigurationIsPredicted() throws IOException {
+        assertThat(driver(startAndStop(List.of("no-such-command"), NONE)).foreseen(START))
                 .get(as(type(Outcome.Failed.class)))
                 .satisfies(f -> assertThat(f.why()).contains("no-such-command"));
-        assertThat(driver(with(start("{config}"), NONE)).foreseen(START))
+        assertThat(driver(startAndStop(recordingStart("{config}"), NONE)).foreseen(START))
                 .get(as(type(Outcome.Failed.class)))
                 .satisfies(f -> assertThat(f.why()).contains("us_1.conf", "stretchc compile"));
-        configuration();
-        assertThat(driver(with(start("{config}"), NONE)).foreseen(START)).isEmpty();
+        writeConfiguration();
+        assertThat(driver(startAndStop(recordingStart("{config}"), NONE)).foreseen(START))
+                .isEmpty();
     }
 
     @Test
-    void aPersonDoesWhatHasNoCommand() throws IOException {
-        CommandDriver none = driver(with(NONE, NONE));
-        CommandDriver half = driver(with(start("{server}"), NONE));
+    void anActionWithoutACommandIsAManualStep() throws IOException {
+        CommandDriver none = driver(startAndStop(NONE, NONE));
+        CommandDriver half = driver(startAndStop(recordingStart("{server}"), NONE));
 
         assertThat(none.start(START)).isInstanceOf(Outcome.ByPerson.class);
         assertThat(none.stop(STOP)).isInstanceOf(Outcome.ByPerson.class);
@@ -300,24 +309,24 @@ class CommandDriverTest {
         assertThat(none.copies()).isFalse();
         assertThat(none.foreseen(new CopyStores(List.of(SERVER)))).isEmpty();
         assertThat(none.retag(new RetagServer(SERVER, List.of("ha:2")))).isInstanceOf(Outcome.ByPerson.class);
-        assertThat(half.restart(RESTART, true)).isInstanceOf(Outcome.ByPerson.class);
+        assertThat(half.restart(RESTART, REACHABLE)).isInstanceOf(Outcome.ByPerson.class);
         assertThat(home.resolve("start.called")).doesNotExist();
     }
 
     @Test
     void aCopyIsMadeByItsCommand() throws IOException {
-        CommandDriver driver = driver(
-                commands(NONE, NONE, recorded("copy", "{store}", "/copies/{run}/{server}"), NONE, NONE, NONE, NONE));
+        CommandDriver driver = driver(commands(
+                NONE, NONE, recordingCommand("copy", "{store}", "/copies/{run}/{server}"), NONE, NONE, NONE, NONE));
 
         assertThat(driver.copies()).isTrue();
         assertThat(driver.foreseen(new CopyStores(List.of(SERVER)))).isEmpty();
         assertThat(driver.copy(SERVER)).isInstanceOf(Outcome.Acted.class);
-        assertThat(called("copy")).containsExactly(home + "/a store/us_1", "/copies/" + RUN + "/us_1");
+        assertThat(recordedArguments("copy")).containsExactly(home + "/a store/us_1", "/copies/" + RUN + "/us_1");
     }
 
     @Test
     void newTagsAreInTheFileBeforeTheCommandReloadsIt() throws IOException {
-        Path file = configuration();
+        Path file = writeConfiguration();
         CommandDriver driver = driver(commands(
                 NONE,
                 NONE,
@@ -335,37 +344,38 @@ class CommandDriverTest {
 
     @Test
     void aFileThatCannotBeChangedIsNotReloaded() throws IOException {
-        CommandDriver driver = driver(commands(NONE, NONE, NONE, recorded("reload", "{config}"), NONE, NONE, NONE));
+        CommandDriver driver =
+                driver(commands(NONE, NONE, NONE, recordingCommand("reload", "{config}"), NONE, NONE, NONE));
 
         assertThat(driver.retag(new RetagServer(SERVER, List.of("ha:2")))).isInstanceOf(Outcome.Failed.class);
 
         assertThat(home.resolve("reload.called")).doesNotExist();
     }
 
-    private Path configuration() throws IOException {
+    private Path writeConfiguration() throws IOException {
         Path file = home.resolve("out/STRETCH/servers/us_1.conf");
         Files.createDirectories(file.getParent());
         return Files.writeString(file, "server_name: \"us_1\"\nserver_tags: [\"ha:1\"]\nport: 4220\n");
     }
 
-    private List<String> start(String... words) throws IOException {
-        return recorded("start", words);
+    private List<String> recordingStart(String... words) throws IOException {
+        return recordingCommand("start", words);
     }
 
-    /** A command that writes the words that it is given to a file, one in a line. */
-    private List<String> recorded(String name, String... words) throws IOException {
+    /** Returns a command that writes its arguments to a file, one per line. */
+    private List<String> recordingCommand(String name, String... words) throws IOException {
         Path script = home.resolve(name);
         Files.writeString(script, "#!/bin/sh\nprintf '%s\\n' \"$@\" > \"$0.called\"\n");
         assertThat(script.toFile().setExecutable(true)).isTrue();
-        return java.util.stream.Stream.concat(java.util.stream.Stream.of(script.toString()), List.of(words).stream())
+        return Stream.concat(Stream.of(script.toString()), List.of(words).stream())
                 .toList();
     }
 
-    private List<String> called(String name) throws IOException {
+    private List<String> recordedArguments(String name) throws IOException {
         return Files.readAllLines(home.resolve(name + ".called"));
     }
 
-    private static Lifecycle with(List<String> start, List<String> stop) {
+    private static Lifecycle startAndStop(List<String> start, List<String> stop) {
         return commands(start, stop, NONE, NONE, NONE, NONE, NONE);
     }
 

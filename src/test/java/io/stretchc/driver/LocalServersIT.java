@@ -29,9 +29,10 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server of this machine from its start to its end, by each of the drivers that run processes. */
+/** Takes a real server through its life cycle with each of the drivers that run local processes. */
 @DisabledOnOs(OS.WINDOWS)
 public class LocalServersIT {
+    private static final boolean REACHABLE = true;
     private static final ServerName SERVER = new ServerName("us_1");
     private static final SiteName SITE = new SiteName("us");
     private static final String CONFIGURATION = """
@@ -45,7 +46,7 @@ public class LocalServersIT {
     private Path home = Path.of("");
 
     @Test
-    void localProcesses() throws Exception {
+    void theProcessDriverControlsARealServer() throws Exception {
         Path store = home.resolve("data/us_1");
         Path configuration = home.resolve("out/STRETCH/servers/us_1.conf");
         Files.createDirectories(configuration.getParent());
@@ -60,29 +61,29 @@ public class LocalServersIT {
                 home.resolve("copies"),
                 v -> Binaries.of(v.toString()));
 
-        livesAndEnds(driver, configuration, store, home.resolve("out/STRETCH.logs/us_1.log"));
+        assertLifeCycle(driver, configuration, store, home.resolve("out/STRETCH.logs/us_1.log"));
     }
 
     @Test
-    void aLab() throws Exception {
+    void theLabDriverControlsARealServer() throws Exception {
         LabFixture lab = LabFixture.of(home, Binaries.of("2.10.27"), 21_600);
         Path configuration = lab.server().configuration();
         Files.writeString(configuration, CONFIGURATION.formatted(lab.server().store()));
 
-        livesAndEnds(
+        assertLifeCycle(
                 lab.driver(), configuration, lab.server().store(), lab.server().log());
     }
 
-    private void livesAndEnds(Driver driver, Path configuration, Path store, Path log) throws IOException {
+    private void assertLifeCycle(Driver driver, Path configuration, Path store, Path log) throws IOException {
         try {
-            assertThat(driver.start(new StartServer(SERVER, Role.SERVER, SITE, true)))
+            assertThat(driver.start(new StartServer(SERVER, Role.SERVER, SITE, /* blank= */ true)))
                     .isInstanceOf(Outcome.Acted.class);
             Set<Long> first = processes(configuration);
             assertThat(first).hasSize(1);
             await().untilAsserted(() -> assertThat(log).content().contains("Server is ready"));
 
-            // once more: the one that runs is left alone
-            driver.start(new StartServer(SERVER, Role.SERVER, SITE, false));
+            // a second start leaves the running process alone
+            driver.start(new StartServer(SERVER, Role.SERVER, SITE, /* blank= */ false));
             assertThat(processes(configuration)).isEqualTo(first);
 
             assertThat(driver.retag(new RetagServer(SERVER, List.of("ha:2")))).isInstanceOf(Outcome.Acted.class);
@@ -95,12 +96,12 @@ public class LocalServersIT {
             assertThat(driver.copy(SERVER)).isInstanceOf(Outcome.Acted.class);
             assertThat(home.resolve("copies/us_1/jetstream")).isDirectory();
 
-            assertThat(driver.restart(new RestartServer(SERVER, Role.SERVER), true))
+            assertThat(driver.restart(new RestartServer(SERVER, Role.SERVER), REACHABLE))
                     .isInstanceOf(Outcome.Acted.class);
             assertThat(processes(configuration)).hasSize(1).doesNotContainAnyElementsOf(first);
             assertThat(store.resolve("jetstream")).isDirectory();
 
-            // a replacement that the topology declares as a server, or not at all, by now
+            // the role need not match: the topology may declare a replacement as a server by now, or not at all
             assertThat(driver.stop(new StopServer(SERVER, Role.REPLACEMENT))).isInstanceOf(Outcome.Acted.class);
             assertThat(processes(configuration)).isEmpty();
         } finally {

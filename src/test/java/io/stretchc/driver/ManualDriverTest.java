@@ -19,46 +19,47 @@ import java.util.ArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A person is told what to do, in the words of the plan. */
 class ManualDriverTest {
-    /** On 2.10.27 arbiters are started, and stopped in the end. */
+    private static final boolean REACHABLE = true;
+    /** On 2.10.27, this plan starts arbiters and stops them at the end. */
     private static final Plan PLAN = LostSite.recover("2.10.27");
 
     private final ManualDriver driver = new ManualDriver(PLAN, text -> text, question -> false);
 
     @Test
-    void eachStepIsToldInThePlansWords() {
+    void aManualStepShowsTheInstructionsOfThePlan() {
         Step start = step(PLAN, StartServer.class);
         Step stop = step(PLAN, StopServer.class);
 
-        assertThat(told(driver.start((StartServer) start.action())))
+        assertThat(instructionsOf(driver.start((StartServer) start.action())))
                 .contains(start.byHand().expect());
-        assertThat(told(driver.stop((StopServer) stop.action())))
+        assertThat(instructionsOf(driver.stop((StopServer) stop.action())))
                 .contains(stop.byHand().expect());
         assertThat(start.byHand().expect()).isNotEqualTo(stop.byHand().expect());
     }
 
     @Test
-    void anEmptyStoreIsAskedForOnlyWhereItMustBeEmpty() {
+    void anEmptyStoreIsRequestedOnlyForABlankStart() {
         var blank = (StartServer) step(PLAN, StartServer.class).action();
-        var kept = new StartServer(blank.server(), blank.role(), blank.site(), false);
+        var kept = new StartServer(blank.server(), blank.role(), blank.site(), /* blank= */ false);
 
         assertThat(blank.blank()).isTrue();
-        assertThat(told(driver.start(blank))).contains("must be empty");
-        assertThat(told(driver.start(kept))).doesNotContain("must be empty");
+        assertThat(instructionsOf(driver.start(blank))).contains("must be empty");
+        assertThat(instructionsOf(driver.start(kept))).doesNotContain("must be empty");
     }
 
     @Test
-    void aServerOfWhichThePlanSaysNothingRefersToThePlan() {
-        assertThat(told(driver.copy(new ServerName("nobody")))).contains("see the plan");
+    void anActionWithoutAStepRefersToThePlan() {
+        assertThat(instructionsOf(driver.copy(new ServerName("nobody")))).contains("see the plan");
     }
 
     @Test
-    void aCopyIsToldForEachServerOfTheStep() {
+    void copyShowsTheInstructionsForEachServerOfTheStep() {
         Step copies = step(PLAN, CopyStores.class);
 
         for (ServerName server : ((CopyStores) copies.action()).copies()) {
-            assertThat(told(driver.copy(server))).contains(copies.byHand().expect());
+            assertThat(instructionsOf(driver.copy(server)))
+                    .contains(copies.byHand().expect());
         }
         assertThat(driver.copies()).isFalse();
     }
@@ -67,31 +68,32 @@ class ManualDriverTest {
     void aReloadIsPartOfTheStepThatChangesTheTags() {
         Plan fallback = SilentServer.fallback("2.9.10");
         Step retag = step(fallback, RetagServer.class);
-        var person = new ManualDriver(fallback, text -> text, question -> false);
+        var manualDriver = new ManualDriver(fallback, text -> text, question -> false);
 
-        assertThat(told(person.reload(((RetagServer) retag.action()).server())))
-                .isEqualTo(told(person.retag((RetagServer) retag.action())))
+        assertThat(instructionsOf(manualDriver.reload(((RetagServer) retag.action()).server())))
+                .isEqualTo(instructionsOf(manualDriver.retag((RetagServer) retag.action())))
                 .contains(retag.byHand().expect());
     }
 
     @Test
-    void aPersonWhoCanBeAskedOnlyBringsTheFile() {
+    void anInteractiveOperatorIsAskedToDeployButNotToReload() {
         Plan converge = PlannedScenario.of("converge", "2.12.15").plan();
         var configure = converge.steps().stream()
                 .map(Step::action)
                 .flatMap(a -> a instanceof ConfigureServer c && !c.restart() ? Stream.of(c) : Stream.of())
                 .findFirst()
                 .orElseThrow();
-        var asked = new ArrayList<String>();
+        var prompts = new ArrayList<String>();
 
-        assertThat(new ManualDriver(converge, text -> text, asked::add).configure(configure, true))
+        assertThat(new ManualDriver(converge, text -> text, prompts::add).configure(configure, REACHABLE))
                 .isInstanceOf(Outcome.Acted.class);
-        assertThat(asked)
+        assertThat(prompts)
                 .singleElement()
                 .asString()
                 .contains("check it with", "`done`")
                 .doesNotContain("nats request");
-        assertThat(told(new ManualDriver(converge, text -> text, question -> false).configure(configure, true)))
+        assertThat(instructionsOf(
+                        new ManualDriver(converge, text -> text, question -> false).configure(configure, REACHABLE)))
                 .contains("nats request");
     }
 
@@ -102,7 +104,7 @@ class ManualDriverTest {
                 .orElseThrow();
     }
 
-    private static String told(Outcome outcome) {
+    private static String instructionsOf(Outcome outcome) {
         assertThat(outcome).isInstanceOf(Outcome.ByPerson.class);
         return ((Outcome.ByPerson) outcome).what();
     }

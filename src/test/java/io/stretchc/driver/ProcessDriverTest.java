@@ -21,9 +21,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the driver of local processes refuses before it starts anything; {@link LocalServersIT} runs real servers. */
+/** Tests the checks before any process starts; {@link LocalServersIT} runs real servers. */
 class ProcessDriverTest {
+    private static final boolean REACHABLE = true;
     private static final ServerName SERVER = new ServerName("us_1");
+
+    private static final StartServer START =
+            new StartServer(SERVER, Role.SERVER, new SiteName("us"), /* blank= */ false);
+    private static final StartServer START_EMPTY =
+            new StartServer(SERVER, Role.SERVER, new SiteName("us"), /* blank= */ true);
 
     @TempDir
     private Path home = Path.of("");
@@ -53,12 +59,15 @@ class ProcessDriverTest {
                 v -> home.resolve("no-such-nats-server"));
     }
 
-    /** It may be the last copy of something. */
+    /** The store may hold the last replica of a stream. */
     @Test
-    void aStoreThatMustBeEmptyAndIsNotIsLeftAsItIs() throws IOException {
+    void aBlankStartFailsAndKeepsANonEmptyStore() throws IOException {
         Path last = Files.writeString(store.resolve("last"), "the last copy");
 
-        assertThat(start(true)).isInstanceOf(Outcome.Failed.class).asString().contains(store.toString());
+        assertThat(driver.start(START_EMPTY))
+                .isInstanceOf(Outcome.Failed.class)
+                .asString()
+                .contains(store.toString());
 
         assertThat(last).hasContent("the last copy");
         assertThat(home.resolve("out/STRETCH.logs")).doesNotExist();
@@ -68,34 +77,37 @@ class ProcessDriverTest {
     void aConfigurationThatIsMissingIsNamed() throws IOException {
         Files.delete(configuration);
 
-        assertThat(start(false)).isInstanceOf(Outcome.Failed.class).asString().contains(configuration.toString());
+        assertThat(driver.start(START))
+                .isInstanceOf(Outcome.Failed.class)
+                .asString()
+                .contains(configuration.toString());
     }
 
-    /** The program that gives it a session of its own is started, and says so. */
+    /** With {@code setsid}, the start succeeds and the error appears in the log. */
     @Test
-    void aBinaryThatIsMissingIsToldInTheLogOrAtOnce() throws IOException {
-        String told = start(true).toString();
+    void aMissingBinaryIsReportedInTheOutcomeOrTheLog() throws IOException {
+        String outcome = driver.start(START_EMPTY).toString();
 
         Path log = home.resolve("out/STRETCH.logs/us_1.log");
-        assertThat(told + Files.readString(log)).contains("no-such-nats-server");
+        assertThat(outcome + Files.readString(log)).contains("no-such-nats-server");
     }
 
     @Test
     void aRestartCreatesTheLogDirectory() {
-        driver.restart(new RestartServer(SERVER, Role.SERVER), false);
+        driver.restart(new RestartServer(SERVER, Role.SERVER), !REACHABLE);
 
         assertThat(home.resolve("out/STRETCH.logs/us_1.log")).exists();
     }
 
     @Test
-    void aReserveThatTheTopologyDoesNotHaveIsRefused() {
-        assertThat(driver.start(new StartServer(SERVER, Role.STAND_IN, new SiteName("us"), true)))
+    void startingAnUndeclaredStandInFails() {
+        assertThat(driver.start(new StartServer(SERVER, Role.STAND_IN, new SiteName("us"), /* blank= */ true)))
                 .isInstanceOf(Outcome.Failed.class)
                 .asString()
                 .contains("us_1");
     }
 
-    /** It has left the topology, and its configuration tells its process. */
+    /** The path of its configuration identifies the process of a server that has left the topology. */
     @Test
     void aServerWithoutADeclarationCanBeStopped() {
         assertThat(driver.stop(new StopServer(new ServerName("us_9"), Role.SERVER)))
@@ -103,8 +115,9 @@ class ProcessDriverTest {
     }
 
     @Test
-    void aConfigurationThatIsMissingIsForeseen() {
-        assertThat(driver.foreseen(new StartServer(new ServerName("us_2"), Role.SERVER, new SiteName("us"), true)))
+    void aMissingConfigurationIsPredicted() {
+        assertThat(driver.foreseen(
+                        new StartServer(new ServerName("us_2"), Role.SERVER, new SiteName("us"), /* blank= */ true)))
                 .get()
                 .isInstanceOf(Outcome.Failed.class)
                 .asString()
@@ -112,21 +125,21 @@ class ProcessDriverTest {
     }
 
     @Test
-    void aServerThatDoesNotRunIsStopped() {
+    void stoppingAStoppedServerSucceeds() {
         assertThat(driver.stop(new StopServer(SERVER, Role.SERVER))).isInstanceOf(Outcome.Acted.class);
     }
 
-    /** It answers, and no process of this machine is it: it runs elsewhere, and starting it here would make a second one. */
+    /** A reachable server without a local process runs elsewhere, so a local start would duplicate it. */
     @Test
     void aServerThatRunsElsewhereIsNotStartedHere() {
-        assertThat(driver.restart(new RestartServer(SERVER, Role.SERVER), true))
+        assertThat(driver.restart(new RestartServer(SERVER, Role.SERVER), REACHABLE))
                 .isInstanceOf(Outcome.Failed.class)
                 .asString()
                 .contains(configuration.toString());
     }
 
     @Test
-    void whatDoesNotRunHereIsNeitherRetaggedNorReloadedNorCopied() {
+    void retagReloadAndCopyFailWithoutALocalProcess() {
         assertThat(driver.retag(new RetagServer(SERVER, List.of("ha:2")))).isInstanceOf(Outcome.Failed.class);
         assertThat(driver.reload(SERVER)).isInstanceOf(Outcome.Failed.class);
         assertThat(driver.copy(SERVER))
@@ -136,9 +149,5 @@ class ProcessDriverTest {
 
         assertThat(configuration).hasContent("server_name: \"us_1\"\n");
         assertThat(home.resolve("copies")).doesNotExist();
-    }
-
-    private Outcome start(boolean blank) {
-        return driver.start(new StartServer(SERVER, Role.SERVER, new SiteName("us"), blank));
     }
 }

@@ -28,7 +28,7 @@ class ServerFileTest {
     private Path directory = Path.of("");
 
     @Test
-    void theLineOfTheTagsChangesAndNoOther() throws IOException {
+    void retagChangesOnlyTheTagsLine() throws IOException {
         Path file = configuration(BEFORE);
 
         Outcome outcome = ServerFile.retag(file, SERVER, List.of("dc:1", "ha:2"));
@@ -61,7 +61,7 @@ class ServerFileTest {
     }
 
     @Test
-    void tagsThatAreThereAlreadyLeaveTheFileAlone() throws IOException {
+    void retagWithTheSameTagsDoesNotRewriteTheFile() throws IOException {
         Path file = configuration(BEFORE);
         Object same = Files.readAttributes(file, "fileKey").get("fileKey");
 
@@ -72,7 +72,7 @@ class ServerFileTest {
     }
 
     @Test
-    void aFileThatWasNotCompiledIsLeftAsItIs() throws IOException {
+    void retagFailsAndKeepsAFileWithoutAServerName() throws IOException {
         Path file = configuration("port: 4222\n");
 
         Outcome outcome = ServerFile.retag(file, SERVER, List.of("ha:2"));

@@ -41,7 +41,7 @@ class StoreCopyTest {
     }
 
     @Test
-    void aCopyThatIsThereIsNeverTakenForANewOne() throws IOException {
+    void anExistingCopyIsNeitherReusedNorOverwritten() throws IOException {
         StoreCopy.copy(store, target);
         write(store.resolve("jetstream/APP/streams/foo/msgs/1.blk"), "changed");
 
@@ -51,7 +51,7 @@ class StoreCopyTest {
     }
 
     @Test
-    void aPersonCanCheckTheCopyWithSha256sum() throws IOException {
+    void checksumsAreWrittenInTheFormatOfSha256sum() throws IOException {
         StoreCopy.copy(store, target);
 
         assertThat(home.resolve("copies/us_1.sha256"))
@@ -73,7 +73,7 @@ class StoreCopyTest {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
-    /** A full disk must not stay full of half a copy. */
+    /** After a full disk, a partial copy must not keep it full. */
     @Test
     void aCopyThatFailsLeavesNothingBehind() throws IOException {
         write(home.resolve("copies/us_1.sha256/in the way"), "");
@@ -84,7 +84,7 @@ class StoreCopyTest {
         assertThat(target).doesNotExist();
     }
 
-    /** A server deletes blocks while it runs: those of the first attempt must not come back in the copy of the second. */
+    /** A block that the server deleted after the first attempt must not appear in the second copy. */
     @Test
     void anInterruptedCopyLeavesNothingInTheNextOne() throws IOException {
         write(home.resolve("copies/us_1.part/jetstream/APP/streams/foo/msgs/0.blk"), "deleted since");
@@ -120,7 +120,7 @@ class StoreCopyTest {
     }
 
     @Test
-    void whatCannotBeWrittenIsAFaultAndNoCopy() throws IOException {
+    void anUnwritableTargetFailsTheCopy() throws IOException {
         write(home.resolve("copies"), "a file, where a directory is needed");
 
         assertThatThrownBy(() -> StoreCopy.copy(store, target)).isInstanceOf(IOException.class);

@@ -69,13 +69,13 @@ public record DiagnosticReporter(boolean strict, Path outputDirectory) {
         if (strict) {
             files.forEach(file -> newer.addAll(exemptWarnings(file)));
         }
-        return newer.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "`--strict` does not fail on " + String.join(", ", newer) + " yet: the release of stretchc"
-                                + " that wrote " + outputDirectory + " did not have "
-                                + (newer.size() == 1 ? "this warning" : "these warnings")
-                                + ". It does once `stretchc compile` has written that directory again.");
+        if (newer.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "`--strict` does not fail on " + String.join(", ", newer) + " yet: the release of stretchc that wrote "
+                        + outputDirectory + " did not have " + (newer.size() == 1 ? "this warning" : "these warnings")
+                        + ". It does once `stretchc compile` has written that directory again.");
     }
 
     /** Returns whether a file has a warning that fails a strict check. */

@@ -8,7 +8,7 @@ package io.stretchc.application.session;
  */
 public record Terminal(boolean out, boolean err, int columns) {
     /** Neither stream: output goes to files or pipes. */
-    public static final Terminal NONE = new Terminal(false, false, 0);
+    public static final Terminal NONE = new Terminal(/* out= */ false, /* err= */ false, 0);
 
     /** Narrower widths count as unknown, since some pseudo-terminals report no width or only a few columns. */
     private static final int MIN_COLUMNS = 40;

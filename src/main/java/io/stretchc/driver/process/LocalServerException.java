@@ -13,7 +13,7 @@ public final class LocalServerException extends StretchcException {
         return new LocalServerException(Kind.USAGE, message);
     }
 
-    /** The request cannot be carried out in the current state. */
+    /** The request is not possible in the current state. */
     public static LocalServerException refused(String message) {
         return new LocalServerException(Kind.REFUSED, message);
     }

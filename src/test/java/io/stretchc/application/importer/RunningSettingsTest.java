@@ -40,7 +40,7 @@ class RunningSettingsTest {
                   - { name: f1, ports: { client: 31102, cluster: 31202 } }
             """);
 
-    /** What a nats-server 2.14.10 reported that ran with the compiled configuration of the stand-in. */
+    /** The settings that nats-server 2.14.10 reported when it ran the compiled configuration of the stand-in. */
     private static final String STAND_IN = """
             {"accounts":{"$G":{}},"cluster":{"listen":"127.0.0.1:31203","name":"STRETCH","pool_size":3,
             "routes":["nats://127.0.0.1:31200","nats://127.0.0.1:31201","nats://127.0.0.1:31202"]},

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logins from the environment variables of the nats CLI. */
+/** Finding credentials in options, environment variables, contexts and the topology. */
 final class ConnectionTest {
     private static final Clock NO_CLOCK = new Clock() {
         @Override
@@ -60,9 +60,9 @@ final class ConnectionTest {
         return Connection.NONE.logins(console, null).system();
     }
 
-    /** The context is there, and only the variable of its password is not set. */
+    /** The user has a context; only the variable with its password is not set. */
     @Test
-    void aMissingLoginNamesItsVariable() throws Exception {
+    void missingAccountCredentialsNameThePasswordVariable() throws Exception {
         var topology =
                 Topologies.resolve(Topologies.STRETCH.replace("NATS_APP }", "NATS_APP }, context: { name: app }"));
         var environment = new TreeMap<>(Map.of("HOME", home.toString(), "NATS_ADMIN", "a"));
@@ -152,7 +152,7 @@ final class ConnectionTest {
     }
 
     @Test
-    void aPasswordAloneIsForTheUserOfTheContext() throws Exception {
+    void aPasswordWithoutAUserAppliesToTheUserOfTheContext() throws Exception {
         Files.createDirectories(home.resolve(".config/nats/context"));
         Files.writeString(home.resolve(".config/nats/context/a.json"), "{\"user\":\"u\",\"password\":\"old\"}");
 
@@ -162,14 +162,14 @@ final class ConnectionTest {
                 .isEqualTo(new Credentials.UserPassword("u", "old"));
     }
 
-    /** A password in an address is never repeated in a command that is printed. */
     @Test
-    void theOptionsAsTypedHaveNoPassword() {
+    void suggestedArgumentsOmitPasswordsInUrls() {
         var options = new LinkedHashMap<ConnectionOption, String>();
         options.put(ConnectionOption.SERVER, "admin:hunter2@h1,nats://admin:hunter2@h2");
         options.put(ConnectionOption.TLS_NAME, "n1");
 
-        assertThat(new Connection(options, false, Map.of()).typed()).isEqualTo(" --server h1,nats://h2 --tls-name n1");
+        assertThat(new Connection(options, /* tlsFirst= */ false, Map.of()).typed())
+                .isEqualTo(" --server h1,nats://h2 --tls-name n1");
     }
 
     @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class LiveTopologyTest {
     @Test
-    void serversWithAnotherReleaseThanTheDeclaredOneAreUpgradedOrDeclared() {
+    void versionAdviceSuggestsUpgradingOlderServersAndDeclaringNewerOnes() {
         World world = World.healthy(); // on 2.10.27
 
         assertThat(advice("2.10.27", world)).isEmpty();

@@ -13,14 +13,13 @@ import java.util.ArrayList;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a command waits for, as a person sees it. */
 class WaitIndicatorTest {
     private static final String CLEAR = "\r\u001b[K";
 
     private final StringWriter shown = new StringWriter();
-    private final ByHand clock = new ByHand();
+    private final ManualClock clock = new ManualClock();
 
-    private static final class ByHand implements Clock {
+    private static final class ManualClock implements Clock {
         private long nanos;
 
         @Override
@@ -43,12 +42,12 @@ class WaitIndicatorTest {
         return console(terminal, InputStream.nullInputStream());
     }
 
-    private Console console(Terminal terminal, InputStream person) {
-        var all = new PrintWriter(shown);
-        return new Console(all, all, person, Map.of(), terminal, Terminal.NONE, LocalClusters.NONE, clock);
+    private Console console(Terminal terminal, InputStream input) {
+        var writer = new PrintWriter(shown);
+        return new Console(writer, writer, input, Map.of(), terminal, Terminal.NONE, LocalClusters.NONE, clock);
     }
 
-    private void pass(Console console, int seconds) {
+    private void advanceSeconds(Console console, int seconds) {
         for (int i = 0; i < seconds; i++) {
             clock.pause(Duration.ofSeconds(1));
             console.waitIndicator().refresh();
@@ -56,14 +55,14 @@ class WaitIndicatorTest {
     }
 
     @Test
-    void onATerminalOneLineChangesAndMakesRoom() {
-        Console console = console(new Terminal(true, true, 40));
+    void onATerminalTheIndicatorUpdatesInPlaceAndIsErasedBeforeOutput() {
+        Console console = console(Terminal.of("out,err,40"));
 
         console.waits("servers");
-        pass(console, 3);
+        advanceSeconds(console, 3);
         console.waits("a stream that has a very long name of 50 characters");
         console.say("Done.");
-        pass(console, 9);
+        advanceSeconds(console, 9);
 
         assertThat(shown.toString())
                 .isEqualTo(CLEAR + "waiting 2 s: servers" + CLEAR + "waiting 3 s: servers" + CLEAR
@@ -71,21 +70,21 @@ class WaitIndicatorTest {
     }
 
     @Test
-    void inAPipeThereAreFewLines() {
+    void inAPipeTheIndicatorPrintsLinesAtGrowingIntervals() {
         Console console = console(Terminal.NONE);
 
         console.waits("servers");
-        pass(console, 100);
+        advanceSeconds(console, 100);
 
         assertThat(shown.toString().lines()).hasSize(6).containsOnly("  waiting: servers");
     }
 
     @Test
-    void whatIsQuickIsNotSaid() {
-        Console console = console(new Terminal(true, true, 80));
+    void aShortWaitShowsNoIndicator() {
+        Console console = console(Terminal.of("out,err,80"));
 
         console.waits("servers");
-        pass(console, 1);
+        advanceSeconds(console, 1);
         console.print("Done.\n");
 
         assertThat(shown.toString()).isEqualTo("Done.\n");
@@ -93,13 +92,13 @@ class WaitIndicatorTest {
 
     @Test
     @SuppressWarnings("InputStreamSlowMultibyteRead") // one byte is an answer
-    void aQuestionStaysUntilItIsAnswered() {
+    void theIndicatorDoesNotOverwriteAPrompt() {
         var asking = new ArrayList<Console>();
-        asking.add(console(new Terminal(true, true, 80), new ByteArrayInputStream(new byte[] {'\n'}) {
+        asking.add(console(Terminal.of("out,err,80"), new ByteArrayInputStream(new byte[] {'\n'}) {
             @Override
             public synchronized int read() {
-                asking.get(0).waits("servers"); // as the run does that goes on meanwhile
-                pass(asking.get(0), 9);
+                asking.get(0).waits("servers"); // as the steps do that continue meanwhile
+                advanceSeconds(asking.get(0), 9);
                 return super.read();
             }
         }));

@@ -22,8 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The driver of a lab whose servers cannot run, as their binary is no program; {@link LocalServersIT} has one that can. */
+/** Uses a lab whose binary is not executable, so no server runs; {@link LocalServersIT} runs real servers. */
 class LabDriverTest {
+    private static final boolean REACHABLE = true;
     private static final ServerName SERVER = new ServerName("us_1");
     private static final ServerName UNKNOWN = new ServerName("us_9");
     private static final SiteName SITE = new SiteName("us");
@@ -31,7 +32,7 @@ class LabDriverTest {
     @TempDir
     private Path home = Path.of("");
 
-    private LabFixture made(Path binary) throws Exception {
+    private LabFixture createLab(Path binary) throws Exception {
         return LabFixture.of(home, binary, 21_500);
     }
 
@@ -43,42 +44,42 @@ class LabDriverTest {
     }
 
     @Test
-    void anEmptyStoreIsMadeEmptyBeforeTheStart() throws Exception {
-        LabFixture lab = made(binary);
-        Path message = message(lab);
+    void aBlankStartWipesTheStore() throws Exception {
+        LabFixture lab = createLab(binary);
+        Path message = writeMessageFile(lab);
 
-        lab.driver().start(new StartServer(SERVER, Role.SERVER, SITE, true));
+        lab.driver().start(new StartServer(SERVER, Role.SERVER, SITE, /* blank= */ true));
 
         assertThat(message).doesNotExist();
     }
 
     @Test
-    void aStoreThatIsKeptIsKept() throws Exception {
-        LabFixture lab = made(binary);
-        Path message = message(lab);
+    void anOrdinaryStartKeepsTheStore() throws Exception {
+        LabFixture lab = createLab(binary);
+        Path message = writeMessageFile(lab);
 
-        lab.driver().start(new StartServer(SERVER, Role.SERVER, SITE, false));
+        lab.driver().start(new StartServer(SERVER, Role.SERVER, SITE, /* blank= */ false));
 
         assertThat(message).hasContent("a message");
     }
 
     @Test
     void aServerThatTheLabDoesNotHaveIsRefused() throws Exception {
-        LabDriver driver = made(binary).driver();
+        LabDriver driver = createLab(binary).driver();
 
         for (Outcome outcome : List.of(
-                driver.start(new StartServer(UNKNOWN, Role.SERVER, SITE, true)),
+                driver.start(new StartServer(UNKNOWN, Role.SERVER, SITE, /* blank= */ true)),
                 driver.stop(new StopServer(UNKNOWN, Role.SERVER)),
-                driver.restart(new RestartServer(UNKNOWN, Role.SERVER), true))) {
+                driver.restart(new RestartServer(UNKNOWN, Role.SERVER), REACHABLE))) {
             assertThat(outcome).isInstanceOf(Outcome.Failed.class).asString().contains("us_9");
         }
-        assertThat(driver.start(new StartServer(SERVER, Role.STAND_IN, SITE, true)))
+        assertThat(driver.start(new StartServer(SERVER, Role.STAND_IN, SITE, /* blank= */ true)))
                 .isInstanceOf(Outcome.Failed.class);
     }
 
     @Test
-    void whatDoesNotRunIsNeitherRetaggedNorReloadedNorCopied() throws Exception {
-        LabFixture lab = made(binary);
+    void retagReloadAndCopyFailForAStoppedServer() throws Exception {
+        LabFixture lab = createLab(binary);
         String before = Files.readString(lab.server().configuration());
 
         for (Outcome outcome : List.of(
@@ -92,21 +93,21 @@ class LabDriverTest {
     }
 
     @Test
-    void aServerThatDoesNotRunIsStopped() throws Exception {
-        assertThat(made(binary).driver().stop(new StopServer(SERVER, Role.SERVER)))
+    void stoppingAStoppedServerSucceeds() throws Exception {
+        assertThat(createLab(binary).driver().stop(new StopServer(SERVER, Role.SERVER)))
                 .isInstanceOf(Outcome.Acted.class);
     }
 
     @Test
-    void withoutALabNothingIsDone() throws Exception {
+    void everyActionFailsIfTheLabIsMissing() throws Exception {
         LabHome none = LabHome.of(Map.of("STRETCHC_STATE", home.resolve("none").toString()));
         var driver = new LabDriver(
                 none, new LabName("missing"), "STRETCH", Map.of(), home.resolve("copies"), v -> Path.of("none"));
 
         for (Outcome outcome : List.of(
-                driver.start(new StartServer(SERVER, Role.SERVER, SITE, false)),
+                driver.start(new StartServer(SERVER, Role.SERVER, SITE, /* blank= */ false)),
                 driver.stop(new StopServer(SERVER, Role.SERVER)),
-                driver.restart(new RestartServer(SERVER, Role.SERVER), true),
+                driver.restart(new RestartServer(SERVER, Role.SERVER), REACHABLE),
                 driver.retag(new RetagServer(SERVER, List.of("ha:2"))),
                 driver.reload(SERVER),
                 driver.copy(SERVER))) {
@@ -114,7 +115,7 @@ class LabDriverTest {
         }
     }
 
-    private static Path message(LabFixture lab) throws IOException {
+    private static Path writeMessageFile(LabFixture lab) throws IOException {
         Path file = lab.server().store().resolve("jetstream/1.blk");
         Files.createDirectories(file.getParent());
         return Files.writeString(file, "a message");

@@ -14,18 +14,17 @@ import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A lab of the stretched cluster, of which nothing is started, and the driver of its servers. */
+/**
+ * A lab of the stretched cluster with no running server.
+ *
+ * @param server the server {@code us_1}
+ */
 public record LabFixture(LocalServer server, LabDriver driver) {
     private static final LabName NAME = new LabName("test");
 
-    /** Secrets that everybody knows. */
     private static final LabPlan.Secrets SECRETS = new LabPlan.Secrets("password", new LabPlan.Key("SEED", "UKEY"));
 
-    /**
-     * Makes it below a directory.
-     *
-     * @param firstPort of its servers
-     */
+    /** Creates the lab below a directory. */
     public static LabFixture of(Path directory, Path binary, int firstPort) throws LocalServerException {
         LabHome home =
                 LabHome.of(Map.of("STRETCHC_STATE", directory.resolve("state").toString()));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProcessRunnerTest {
-    private static final Duration LONG = Duration.ofMinutes(2);
+    private static final Duration GENEROUS_TIMEOUT = Duration.ofMinutes(2);
     private final ProcessRunner runner = new ProcessRunner(Map.of("PATH", "/usr/bin:/bin", "WORD", "heard"));
 
     @TempDir
@@ -26,8 +26,8 @@ class ProcessRunnerTest {
     }
 
     @Test
-    void givesOutputMessagesAndExitStatus() {
-        ProcessResult result = run("echo \"$1\"; echo \"$WORD in $(pwd -P)\" >&2; exit 7", LONG);
+    void theResultHasBothStreamsAndTheExitCode() {
+        ProcessResult result = run("echo \"$1\"; echo \"$WORD in $(pwd -P)\" >&2; exit 7", GENEROUS_TIMEOUT);
 
         assertThat(result)
                 .extracting(ProcessResult::ending, ProcessResult::exitCode)
@@ -39,29 +39,29 @@ class ProcessRunnerTest {
     }
 
     @Test
-    void givesTheProgramNothingButItsOwnEnvironment() {
-        assertThat(run("env", LONG).out().lines().map(l -> l.replaceFirst("=.*", "")))
+    void theProgramGetsOnlyTheGivenEnvironment() {
+        assertThat(run("env", GENEROUS_TIMEOUT).out().lines().map(l -> l.replaceFirst("=.*", "")))
                 .contains("PATH", "WORD")
                 .doesNotContain("HOME", "JAVA_HOME");
     }
 
     @Test
-    void standardInputIsAtItsEnd() {
-        assertThat(run("cat; echo read", LONG).out()).isEqualTo("read\n");
+    void standardInputIsEmpty() {
+        assertThat(run("cat; echo read", GENEROUS_TIMEOUT).out()).isEqualTo("read\n");
     }
 
     @Test
     void keepsTheEndOfLongOutputAndNeverBlocks() {
-        ProcessResult result = run("head -c 3000000 /dev/zero | tr '\\0' x; echo; echo the end", LONG);
+        ProcessResult result = run("head -c 3000000 /dev/zero | tr '\\0' x; echo; echo the end", GENEROUS_TIMEOUT);
 
         assertThat(result.ok()).isTrue();
         assertThat(result.out()).hasSize(64 * 1024).endsWith("x\nthe end\n");
     }
 
     @Test
-    void killsTheProgramAndItsDescendantsWhenItsTimeIsOver() throws Exception {
+    void aTimeoutKillsTheProgramAndItsDescendants() throws Exception {
         Path begun = directory.resolve("pid");
-        for (int seconds = 1; !Files.exists(begun); seconds *= 2) { // a busy machine may not have begun it by then
+        for (int seconds = 1; !Files.exists(begun); seconds *= 2) { // a busy machine may not have started it yet
             ProcessResult result =
                     run("(sh -c 'echo $$ > new; mv new pid; exec sleep 600') & wait", Duration.ofSeconds(seconds));
 
@@ -75,7 +75,7 @@ class ProcessRunnerTest {
 
     @Test
     void doesNotWaitForADescendantThatHoldsTheOutputOpen() throws Exception {
-        ProcessResult result = run("sleep 600 & echo $! > pid; echo done", LONG);
+        ProcessResult result = run("sleep 600 & echo $! > pid; echo done", GENEROUS_TIMEOUT);
 
         assertThat(result.ok()).isTrue();
         assertThat(result.out()).isEqualTo("done\n");
@@ -84,10 +84,10 @@ class ProcessRunnerTest {
     }
 
     @Test
-    void saysWhyAProgramCannotBeStarted() throws Exception {
+    void aFailedStartReportsTheErrorOfTheOperatingSystem() throws Exception {
         Path text = Files.writeString(directory.resolve("text"), "no program");
 
-        ProcessResult result = runner.run(List.of(text.toString()), directory, LONG);
+        ProcessResult result = runner.run(List.of(text.toString()), directory, GENEROUS_TIMEOUT);
 
         assertThat(result.ending()).isEqualTo(Ending.NOT_STARTED);
         assertThat(result.reason()).contains("Permission denied").doesNotContain("Cannot run program");
@@ -95,12 +95,13 @@ class ProcessRunnerTest {
 
     @Test
     void theReasonIsTheLineThatIsMarkedAsAnErrorElseTheLast() {
-        assertThat(run("echo 'E: no such package' >&2; echo 'W: odd' >&2; exit 1", LONG)
+        assertThat(run("echo 'E: no such package' >&2; echo 'W: odd' >&2; exit 1", GENEROUS_TIMEOUT)
                         .reason())
                 .isEqualTo("E: no such package");
-        assertThat(run("echo one >&2; echo two >&2; echo >&2; exit 1", LONG).reason())
+        assertThat(run("echo one >&2; echo two >&2; echo >&2; exit 1", GENEROUS_TIMEOUT)
+                        .reason())
                 .isEqualTo("two");
-        assertThat(run("echo only this; exit 1", LONG).reason()).isEqualTo("only this");
-        assertThat(run("exit 4", LONG).reason()).isEqualTo("it ended with exit status 4");
+        assertThat(run("echo only this; exit 1", GENEROUS_TIMEOUT).reason()).isEqualTo("only this");
+        assertThat(run("exit 4", GENEROUS_TIMEOUT).reason()).isEqualTo("it ended with exit status 4");
     }
 }

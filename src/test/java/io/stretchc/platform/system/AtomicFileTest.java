@@ -9,14 +9,14 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where results go: a name may lead elsewhere, or be no file at all. */
+/** Targets that are symbolic links or pipes. */
 @DisabledOnOs(OS.WINDOWS)
 final class AtomicFileTest {
     @TempDir
     private Path home;
 
     @Test
-    void aLinkStaysAndWhatItLeadsToIsReplaced() throws Exception {
+    void moveReplacesTheTargetOfASymbolicLink() throws Exception {
         Path elsewhere = Files.createDirectory(home.resolve("elsewhere"));
         Path real = Files.writeString(elsewhere.resolve("real"), "old");
         Path link = Files.createSymbolicLink(home.resolve("link"), real);
@@ -31,7 +31,7 @@ final class AtomicFileTest {
     }
 
     @Test
-    void aPipeIsWrittenToAndStays() throws Exception {
+    void moveWritesToAPipeWithoutReplacingIt() throws Exception {
         Path pipe = home.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
