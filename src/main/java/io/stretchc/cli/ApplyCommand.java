@@ -186,12 +186,18 @@ final class ApplyCommand extends AbstractCommand {
         return new ApplyRun(console, toApplyOptions(file, topology), plan, reading.id(), Comparisons.of(console)).run();
     }
 
-    /** Creates the next plan for a topology and prints its summary. Returns {@code DIFFERENT} if there are changes. */
+    /** Creates the next plan for a topology and prints its summary. Returns {@code DIFFERENT} if it has steps. */
     private ExitCode createPlan(Console console, String topology) {
-        var request = new PlanRequest(topology, null, DEFAULT_PLAN_FILE, true, true, connectionOptions.connection());
+        var request = new PlanRequest(
+                topology,
+                null,
+                DEFAULT_PLAN_FILE,
+                /* detailedExitCode= */ true,
+                /* isAppliedNext= */ true,
+                connectionOptions.connection());
         return new PlanMaking(console, request)
                 .due(
-                        new ConfigChangePlanner(console, null, List.of(), false),
+                        ConfigChangePlanner.withDefaults(console),
                         new RecommendationPresenter.Answers(attestedSites, List.of()),
                         null,
                         backupsDirectory);

@@ -63,9 +63,8 @@ final class ClusterSourceOptions {
     }
 
     /**
-     * Prints which other clusters were seen.
-     *
-     * @return whether the addresses lead to a different cluster, so that the command must refuse
+     * Returns whether the addresses lead to a different cluster, so that the command must refuse. Also prints which
+     * other clusters were seen.
      */
     static boolean reportOtherClusters(Console console, Census census) {
         if (census.twoClusters()) {

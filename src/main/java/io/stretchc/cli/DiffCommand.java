@@ -2,7 +2,6 @@ package io.stretchc.cli;
 
 import io.stretchc.application.importer.ConfFiles;
 import io.stretchc.application.plan.Comparisons;
-import io.stretchc.application.plan.RecoveryPreviews;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -11,11 +10,13 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.change.survival.SiteLossTables;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.render.DiffBaseline;
 import io.stretchc.render.JsonDiff;
 import io.stretchc.render.MarkdownDiff;
 import io.stretchc.render.TextDiff;
@@ -72,8 +73,9 @@ final class DiffCommand extends AbstractCommand {
         TopologyDiff diff = compare(console);
         console.print(
                 switch (format) {
-                    case text -> TextDiff.render(diff, false, console.screen());
-                    case markdown -> MarkdownDiff.render(diff, false, GitFile.toWorkingTreePath(newFile));
+                    case text -> TextDiff.render(diff, DiffBaseline.OTHER_TOPOLOGY, console.screen());
+                    case markdown ->
+                        MarkdownDiff.render(diff, DiffBaseline.OTHER_TOPOLOGY, GitFile.toWorkingTreePath(newFile));
                     case json -> JsonDiff.render(diff);
                 });
         return usesExitCode && diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
@@ -98,7 +100,7 @@ final class DiffCommand extends AbstractCommand {
         }
         ClusterSnapshot snapshot = SnapshotFile.read(oldFile, console);
         LiveTopology after = LiveTopology.load(newFile, console);
-        SurvivalTable survival = RecoveryPreviews.survival(after.topology(), snapshot);
+        SurvivalTable survival = SiteLossTables.ofObserved(after.topology(), snapshot);
         return Comparisons.of(console).of(snapshot, null, after.topology(), after.declaredVersion(), survival);
     }
 

@@ -2,12 +2,13 @@ package io.stretchc.cli;
 
 import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.plan.ConfigChangePlanner;
-import io.stretchc.application.plan.RecoveryPreviews;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.change.plan.ChangePlanner;
+import io.stretchc.change.survival.SiteLossTables;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CensusText;
@@ -19,6 +20,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.release.KnownReleases;
+import io.stretchc.render.DiffBaseline;
 import io.stretchc.render.JsonDiff;
 import io.stretchc.render.MarkdownDiff;
 import io.stretchc.render.TextDiff;
@@ -67,19 +69,19 @@ final class DriftCommand extends AbstractCommand {
         ResolvedTopology applied = labTopology == null
                 ? null
                 : ReplacementResolver.of(labTopology, snapshot).topology();
-        List<ServerName> unreachable = ConfigChangePlanner.away(applied, desired, snapshot);
+        List<ServerName> unreachable = ChangePlanner.findUnreachableServers(applied, desired, snapshot);
         TopologyDiff diff = Comparisons.of(console)
                 .of(
                         snapshot,
                         applied,
                         desired,
                         declared.declaredVersion(),
-                        RecoveryPreviews.survival(desired, snapshot))
+                        SiteLossTables.ofObserved(desired, snapshot))
                 .without(unreachable);
         console.print(
                 switch (format) {
-                    case text -> TextDiff.render(diff, true, console.screen());
-                    case markdown -> MarkdownDiff.render(diff, true, topologyFile);
+                    case text -> TextDiff.render(diff, DiffBaseline.LIVE_CLUSTER, console.screen());
+                    case markdown -> MarkdownDiff.render(diff, DiffBaseline.LIVE_CLUSTER, topologyFile);
                     case json -> JsonDiff.render(diff);
                 });
 

@@ -33,8 +33,13 @@ final class LabFillCommand extends AbstractCommand {
         SelectedLab selected = arguments.select(console);
         try (Lab lab = selected.open(console)) {
             List<LocalServer> servers = new Targets(lab.state()).servers(selected.arguments());
-            lab.fill(servers, undo);
-            LabOutput.printServers(console, undo ? "with room again" : "almost full", servers, "");
+            if (undo) {
+                lab.freeDisks(servers);
+                LabOutput.printServers(console, "with room again", servers, "");
+            } else {
+                lab.fillDisks(servers);
+                LabOutput.printServers(console, "almost full", servers, "");
+            }
         }
         return ExitCode.OK;
     }

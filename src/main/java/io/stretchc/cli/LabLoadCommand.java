@@ -246,12 +246,19 @@ final class LabLoadCommand extends AbstractCommand {
                         builtIn.values().stream(),
                         existingStreams.stream()
                                 .distinct()
-                                .map(n -> new StreamSetup(n, StreamKind.LOG, List.of(), 0, List.of(), false, true)))
+                                .map(n -> new StreamSetup(
+                                        n,
+                                        StreamKind.LOG,
+                                        List.of(),
+                                        0,
+                                        List.of(),
+                                        /* createIfMissing= */ false,
+                                        /* hasConsumer= */ true)))
                 .toList();
     }
 
     private StreamSetup builtInStream(String name, StreamKind kind, String subject, int replicas) {
         boolean hasConsumer = kind != StreamKind.LATEST;
-        return new StreamSetup(name, kind, List.of(subject), replicas, tags, true, hasConsumer);
+        return new StreamSetup(name, kind, List.of(subject), replicas, tags, /* createIfMissing= */ true, hasConsumer);
     }
 }

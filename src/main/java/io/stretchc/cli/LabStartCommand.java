@@ -54,7 +54,7 @@ final class LabStartCommand extends AbstractCommand {
             }
             LabOutput.printServers(console, "started", lab.start(servers), "all of them are running already");
             if (!noWait) {
-                new Readiness(console, lab, Duration.ofSeconds(timeoutSeconds), List.of()).await(servers, true);
+                new Readiness(console, lab, Duration.ofSeconds(timeoutSeconds), List.of()).awaitStarted(servers);
             }
         }
         return ExitCode.OK;

@@ -146,10 +146,10 @@ final class LabUpCommand extends AbstractCommand {
         boolean hasAllStreams = true;
         if (!noWait) {
             var readiness = new Readiness(console, lab, Duration.ofSeconds(timeoutSeconds), Lab.connected(topology));
-            readiness.await(members, false);
+            readiness.awaitAllRunning(members);
             if (!noStreams) {
                 hasAllStreams = new DeclaredStreams(console, lab.state(), topology).create();
-                readiness.await(lab.state().backbone(), members, false);
+                readiness.awaitAllRunning(lab.state().backbone(), members);
             }
         }
         console.print(LabView.text(List.of(lab.state()), console.screen()));

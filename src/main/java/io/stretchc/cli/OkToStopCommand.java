@@ -123,7 +123,7 @@ final class OkToStopCommand extends AbstractCommand {
             List<ServerName> chosen = servers.resolve(current.topology());
             boolean isRuledOut =
                     maxServers == null && !question.obstacles(chosen).isEmpty();
-            if (snapshots.size() >= neededSnapshots || isRuledOut || !Watcher.pause(OBSERVATION_INTERVAL)) {
+            if (snapshots.size() >= neededSnapshots || isRuledOut || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
                 StopAnswer answer = question.answer(chosen, Objects.requireNonNullElse(maxServers, chosen.size()));
                 format.print(console, () -> StopView.json(answer), screen -> StopView.text(answer, screen));
                 if (format == ViewFormat.text && wouldLoseQuorum(answer)) {
@@ -182,7 +182,7 @@ final class OkToStopCommand extends AbstractCommand {
             consecutiveSuccesses = state.complete() ? consecutiveSuccesses + 1 : 0;
             if (consecutiveSuccesses >= observations
                     || System.nanoTime() > deadline
-                    || !Watcher.pause(OBSERVATION_INTERVAL)) {
+                    || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
                 String text = (state.complete() ? "caught up: " : "waiting: ") + StopView.text(state) + "\n";
                 format.print(console, () -> StopView.json(state), screen -> text);
                 return consecutiveSuccesses >= observations ? ExitCode.OK : ExitCode.DIFFERENT;

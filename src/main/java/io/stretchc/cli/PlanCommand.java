@@ -134,9 +134,9 @@ final class PlanCommand extends AbstractCommand {
             return making.make(PlanMaking.stop(toStop));
         }
         if (upgradeVersion != null) {
-            return making.make(making.upgrade(upgradeVersion, false));
+            return making.make(making.upgrade(upgradeVersion, /* direct= */ false));
         }
-        var change = new ConfigChangePlanner(console, oldTopology, targets, false);
+        var change = new ConfigChangePlanner(console, oldTopology, targets, /* restarts= */ false);
         if (!targets.isEmpty()) {
             return making.make(change);
         }

@@ -3,7 +3,6 @@ package io.stretchc.cli;
 import io.stretchc.application.plan.ConfigChangePlanner;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -27,7 +26,6 @@ final class PlanFailbackCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        return options.planMaking(console, topology.file())
-                .make(new ConfigChangePlanner(console, null, List.of(), false));
+        return options.planMaking(console, topology.file()).make(ConfigChangePlanner.withDefaults(console));
     }
 }

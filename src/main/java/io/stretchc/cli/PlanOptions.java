@@ -39,7 +39,7 @@ final class PlanOptions {
                         snapshotFile,
                         outputFile,
                         detailedExitCode,
-                        false,
+                        /* isAppliedNext= */ false,
                         connectionOptions.connection()));
     }
 }

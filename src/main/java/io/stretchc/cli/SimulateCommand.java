@@ -122,7 +122,10 @@ final class SimulateCommand extends AbstractCommand {
         SurvivalTable table = SurvivalTable.of(topology, groups, snapshot != null, losses, maxFailures, recovery::of);
         console.print(
                 switch (format) {
-                    case text -> TextSurvival.render(table, !explainedLosses.isEmpty(), console.screen());
+                    case text ->
+                        explainedLosses.isEmpty()
+                                ? TextSurvival.render(table, console.screen())
+                                : TextSurvival.renderWithAffectedGroups(table, console.screen());
                     case markdown -> MarkdownSurvival.render(table);
                     case json -> JsonSurvival.render(table);
                 });

@@ -103,7 +103,7 @@ final class StatusCommand extends AbstractCommand {
                 return printOnce(context, live, backups);
             }
             boolean isRedrawn = console.terminal().out() && format == Format.text;
-            new Watcher(console, isRedrawn ? Watcher.Mode.REDRAW : Watcher.Mode.APPEND_CHANGES, Watcher::pause)
+            new Watcher(console, isRedrawn ? Watcher.Mode.REDRAW : Watcher.Mode.APPEND_CHANGES, Watcher::trySleep)
                     .run(() -> observeAndRender(context, live), Duration.ofSeconds(watchSeconds));
             return ExitCode.OK;
         });

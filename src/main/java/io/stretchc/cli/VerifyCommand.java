@@ -91,7 +91,7 @@ final class VerifyCommand extends AbstractCommand {
             List<Finding> findings = Invariants.judge(
                     new CheckContext(current.topology(), snapshot, previous, baseline, configurations));
             boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
-            if (!shouldRetry || !Watcher.pause(OBSERVATION_INTERVAL)) {
+            if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
                 return report(console, declared, snapshot, findings, clusterArguments);
             }
             previous = snapshot;

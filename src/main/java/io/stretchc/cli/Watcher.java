@@ -39,7 +39,7 @@ final class Watcher {
     }
 
     /** Sleeps, and returns false if the thread was interrupted. Ctrl-C does not get here: it ends the process. */
-    static boolean pause(Duration interval) {
+    static boolean trySleep(Duration interval) {
         try {
             Thread.sleep(interval.toMillis());
             return true;

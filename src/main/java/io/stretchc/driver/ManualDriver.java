@@ -5,23 +5,28 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.ReloadInstructions;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /**
- * Asks a person to do what the plan says; the result then shows in the cluster.
+ * Tells the operator to perform each action by hand. {@code apply} then waits until it observes the result.
  *
- * @param words adds to the words of the plan what it does not know, such as the directory of the configurations
- * @param asked asks a person to do something and to say so; returns whether that was done
+ * @param instructions renders the manual instructions of a step, with details that the plan does not know, such as the
+ *     directory of the configurations
+ * @param confirmation shows a prompt, and returns whether the operator confirmed it
  */
-public record ManualDriver(Plan plan, UnaryOperator<String> words, Predicate<String> asked) implements Driver {
-    private static final String NOW = "DO THIS NOW, by hand: ";
+public record ManualDriver(Plan plan, Function<Step, String> instructions, Predicate<String> confirmation)
+        implements Driver {
+    private static final String PROMPT_PREFIX = "DO THIS NOW, by hand: ";
+    private static final String NO_INSTRUCTIONS = "see the plan";
 
     @Override
     public boolean copies() {
@@ -30,64 +35,70 @@ public record ManualDriver(Plan plan, UnaryOperator<String> words, Predicate<Str
 
     @Override
     public Outcome start(StartServer action) {
-        return told(a -> a.equals(action), action.blank() ? " Its store must be empty." : " Its store stays as it is.");
+        String storeNote = action.blank() ? "Its store must be empty" : "Its store stays as it is";
+        return manualStep(instructionsFor(action::equals) + ". " + storeNote);
     }
 
     @Override
     public Outcome stop(StopServer action) {
-        return told(a -> a.equals(action), "");
+        return manualStep(instructionsFor(action::equals));
+    }
+
+    /** A restart may also be a repair, which is not a step of the plan. */
+    @Override
+    public Outcome restart(RestartServer action, boolean isReachable) {
+        return manualStep(findInstructions(action::equals)
+                .orElse("restart the nats-server process of " + action.server() + " on its host"));
     }
 
     @Override
-    public Outcome restart(RestartServer action, boolean answers) {
-        return told(
-                byHand(a -> a.equals(action))
-                        .orElse("restart the nats-server process of " + action.server() + " on its host"),
-                "");
-    }
-
-    @Override
-    public Outcome upgrade(UpgradeServer action, boolean answers) {
-        return told(a -> a.equals(action), "");
+    public Outcome upgrade(UpgradeServer action, boolean isReachable) {
+        return manualStep(instructionsFor(action::equals));
     }
 
     @Override
     public Outcome retag(RetagServer action) {
-        return told(a -> a.equals(action), "");
+        return manualStep(instructionsFor(action::equals));
     }
 
-    /** A person who can be asked only brings the file: then {@code apply} reloads the server, and sees whether it refuses. */
+    /**
+     * If the operator can be prompted, asks only for the new file. {@code apply} then sends the reload request itself,
+     * and so learns whether the server rejects the configuration.
+     */
     @Override
-    public Outcome configure(ConfigureServer action, boolean answers) {
-        String whole = byHand(a -> a.equals(action)).orElse("");
-        String file = ConfigureServer.withoutReload(whole);
-        return !file.equals(whole) && asked.test(NOW + file + ". Then type `done`, and apply reloads the server: ")
-                ? new Outcome.Acted("You said that the new file is in place.")
-                : told(a -> a.equals(action), "");
+    public Outcome configure(ConfigureServer action, boolean isReachable) {
+        Optional<String> found = findInstructions(action::equals);
+        if (found.isPresent() && action.isReloadedByRequest(plan.version())) {
+            String deployOnly = ReloadInstructions.withoutRequest(found.get());
+            if (confirmation.test(PROMPT_PREFIX + deployOnly + ". Then type `done`, and apply reloads the server: ")) {
+                return new Outcome.Acted("You said that the new file is in place.");
+            }
+        }
+        return manualStep(found.orElse(NO_INSTRUCTIONS));
     }
 
     @Override
     public Outcome reload(ServerName server) {
-        return told(a -> server.equals(a.retags()), "");
+        return manualStep(instructionsFor(action -> server.equals(action.retags())));
     }
 
     @Override
     public Outcome copy(ServerName server) {
-        return told(a -> a.copies().contains(server), "");
+        return manualStep(instructionsFor(action -> action.copies().contains(server)));
     }
 
-    private Outcome told(Predicate<Action> which, String more) {
-        return told(byHand(which).orElse("see the plan"), more);
+    private static Outcome manualStep(String text) {
+        return new Outcome.ByPerson(PROMPT_PREFIX + text + ". apply waits until it sees the result.");
     }
 
-    private static Outcome told(String what, String more) {
-        return new Outcome.ByPerson(NOW + what + "." + more + " apply waits until it sees the result.");
+    private String instructionsFor(Predicate<Action> matcher) {
+        return findInstructions(matcher).orElse(NO_INSTRUCTIONS);
     }
 
-    private Optional<String> byHand(Predicate<Action> which) {
+    private Optional<String> findInstructions(Predicate<Action> matcher) {
         return plan.steps().stream()
-                .filter(s -> which.test(s.action()))
+                .filter(step -> matcher.test(step.action()))
                 .findFirst()
-                .map(s -> words.apply(s.byHand().expect()));
+                .map(instructions);
     }
 }

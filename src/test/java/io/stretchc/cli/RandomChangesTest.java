@@ -221,10 +221,20 @@ class RandomChangesTest {
                     .forEach(n -> copies.put(n, new StreamGroup.Copy(5)));
             var id = StreamId.of(spec);
             ServerName leader = pick(List.copyOf(copies.keySet()), random);
-            streams.put(id, new StreamGroup(id, spec.replicas(), tags, copies, leader, false, StreamGroup.Change.NONE));
+            streams.put(
+                    id,
+                    new StreamGroup(
+                            id,
+                            spec.replicas(),
+                            tags,
+                            copies,
+                            leader,
+                            /* recreated= */ false,
+                            StreamGroup.Change.NONE));
         }
         var peers = new TreeSet<>(nodes.keySet());
-        var meta = new Meta(peers, peers.size(), peers, new TreeMap<>(), false, pick(names, random));
+        boolean wasRescued = false;
+        var meta = new Meta(peers, peers.size(), peers, new TreeMap<>(), wasRescued, pick(names, random));
         ClusterSnapshot projected = Projection.of(
                 Worlds.world(
                         "unique:", nodes, List.of(), meta, streams, new TreeSet<>(), new TreeSet<>(), new TreeSet<>()),

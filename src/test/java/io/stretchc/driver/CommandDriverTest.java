@@ -403,7 +403,8 @@ class CommandDriverTest {
                 home.resolve("out"),
                 RUN,
                 "/bin",
-                new ManualDriver(LostSite.recover("2.10.27"), text -> text, question -> false),
+                new ManualDriver(
+                        LostSite.recover("2.10.27"), step -> step.byHand().expect(), question -> false),
                 (action, server) -> storeConfirmedEmpty);
     }
 }

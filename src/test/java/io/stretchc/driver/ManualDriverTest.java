@@ -24,7 +24,8 @@ class ManualDriverTest {
     /** On 2.10.27, this plan starts arbiters and stops them at the end. */
     private static final Plan PLAN = LostSite.recover("2.10.27");
 
-    private final ManualDriver driver = new ManualDriver(PLAN, text -> text, question -> false);
+    private final ManualDriver driver =
+            new ManualDriver(PLAN, step -> step.byHand().expect(), question -> false);
 
     @Test
     void aManualStepShowsTheInstructionsOfThePlan() {
@@ -68,7 +69,7 @@ class ManualDriverTest {
     void aReloadIsPartOfTheStepThatChangesTheTags() {
         Plan fallback = SilentServer.fallback("2.9.10");
         Step retag = step(fallback, RetagServer.class);
-        var manualDriver = new ManualDriver(fallback, text -> text, question -> false);
+        var manualDriver = new ManualDriver(fallback, step -> step.byHand().expect(), question -> false);
 
         assertThat(instructionsOf(manualDriver.reload(((RetagServer) retag.action()).server())))
                 .isEqualTo(instructionsOf(manualDriver.retag((RetagServer) retag.action())))
@@ -85,7 +86,8 @@ class ManualDriverTest {
                 .orElseThrow();
         var prompts = new ArrayList<String>();
 
-        assertThat(new ManualDriver(converge, text -> text, prompts::add).configure(configure, REACHABLE))
+        assertThat(new ManualDriver(converge, step -> step.byHand().expect(), prompts::add)
+                        .configure(configure, REACHABLE))
                 .isInstanceOf(Outcome.Acted.class);
         assertThat(prompts)
                 .singleElement()
@@ -93,7 +95,8 @@ class ManualDriverTest {
                 .contains("check it with", "`done`")
                 .doesNotContain("nats request");
         assertThat(instructionsOf(
-                        new ManualDriver(converge, text -> text, question -> false).configure(configure, REACHABLE)))
+                        new ManualDriver(converge, step -> step.byHand().expect(), question -> false)
+                                .configure(configure, REACHABLE)))
                 .contains("nats request");
     }
 

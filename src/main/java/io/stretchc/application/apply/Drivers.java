@@ -112,9 +112,11 @@ record Drivers(
     }
 
     private Driver chooseDriver(EmptyStores emptyStores) throws ApplyFailure {
+        var renderer =
+                new ManualStepRenderer(console, options, topology.topology().backbone());
         var manualDriver = new ManualDriver(
                 plan,
-                new ManualStepRenderer(console, options, topology.topology().backbone()),
+                step -> renderer.apply(step.byHand().expect()),
                 question -> console.asks() && console.ask(question).equals("done"));
         String runName = PlanFile.dated(console.clock().now(), planId);
         Path copiesDirectory = Path.of(options.copies() == null ? options.file() + ".stores" : options.copies())

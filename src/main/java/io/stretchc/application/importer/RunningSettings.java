@@ -87,7 +87,8 @@ public final class RunningSettings {
             SortedMap<String, String> digests = Tag.same(server.tags(), model.tags())
                     ? ExpectedDigests.of(topology, snapshot, console, model::equals)
                     : Collections.emptySortedMap();
-            return new Configurations(digests, Map.of(name, names), false).unlike(model, server);
+            return new Configurations(digests, Map.of(name, names), /* coversAllSettings= */ false)
+                    .unlike(model, server);
         } catch (ConfException e) {
             return Optional.empty(); // a configuration file of the lab is missing
         }
@@ -103,7 +104,7 @@ public final class RunningSettings {
         var comparison = new ConfComparison(
                 new ConfigCompiler(Resources.templates()), Resources.reloads(), console.environment()::get);
         var differences = new HashMap<ServerName, List<String>>();
-        for (ServerChange server : comparison.servers(running, topology.topology(), servers, false)) {
+        for (ServerChange server : comparison.servers(running, topology.topology(), servers, /* needs= */ false)) {
             if (running.stream().anyMatch(s -> s.name().equals(server.name().text()))) {
                 differences.put(
                         server.name(),

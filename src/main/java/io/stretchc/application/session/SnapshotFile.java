@@ -5,7 +5,6 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.InputFile;
-import io.stretchc.platform.system.Threads;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,8 +13,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes snapshot files. The name {@code -} stands for standard input or output. */
@@ -49,17 +48,16 @@ public final class SnapshotFile {
     /** Reads a snapshot. An unusable file ends the command. */
     public static ClusterSnapshot read(String name, Console console) {
         console.waits("the snapshot is read");
-        return readOrExit(name, console).snapshot();
+        return readWithFingerprint(name, console).snapshot();
     }
 
-    /** Starts to read a snapshot and its fingerprint on another thread. */
+    // REMOVE: readWithFingerprint
     public static Future<SnapshotCodec.Reading.Good> begin(String name, Console console) {
-        var reading = new FutureTask<>(() -> readOrExit(name, console));
-        Threads.start("snapshot", reading);
-        return reading;
+        return CompletableFuture.completedFuture(readWithFingerprint(name, console));
     }
 
-    private static SnapshotCodec.Reading.Good readOrExit(String name, Console console) {
+    /** Reads a snapshot and its fingerprint. An unusable file ends the command. */
+    public static SnapshotCodec.Reading.Good readWithFingerprint(String name, Console console) {
         try (InputStream in = name.equals("-") ? console.in() : InputFile.open(name)) {
             SnapshotCodec.Reading reading = new SnapshotCodec().read(in, MAX_BYTES);
             if (reading instanceof SnapshotCodec.Reading.Good good) {

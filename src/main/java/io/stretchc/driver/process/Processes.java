@@ -76,7 +76,7 @@ public final class Processes {
             while (polls < MAX_POLLS
                     && process.isAlive()
                     && readCommandLine(process).isPresent()
-                    && !pollExit(process)) {
+                    && !hasExitedAfterPoll(process)) {
                 polls++;
             }
         }
@@ -202,7 +202,7 @@ public final class Processes {
             throws LocalServerException {
         Map<LocalServer, ProcessHandle> running = of(servers);
         for (Map.Entry<LocalServer, ProcessHandle> entry : running.entrySet()) {
-            if (!sendSignal(entry.getKey(), "ldm", entry.getValue())) {
+            if (!trySignal(entry.getKey(), "ldm", entry.getValue())) {
                 throw LocalServerException.unreachable(
                         "Server `" + entry.getKey().name()
                                 + "` did not accept the signal for lame duck mode. `lab kill` ends it at once.");
@@ -234,20 +234,20 @@ public final class Processes {
             if (pending.isEmpty()) {
                 return;
             }
-            pollExit(pending.get(0).toHandle());
+            hasExitedAfterPoll(pending.get(0).toHandle());
         }
     }
 
     /** Makes a server reload its configuration, by a signal. The server logs which changes need a restart. */
     public static void reload(LocalServer server) throws LocalServerException {
         ProcessHandle process = of(List.of(server)).get(server);
-        if (process == null || !sendSignal(server, "reload", process)) {
+        if (process == null || !trySignal(server, "reload", process)) {
             throw LocalServerException.unreachable(
                     "Server `" + server.name() + "` did not accept the signal to reload its configuration.");
         }
     }
 
-    private static boolean sendSignal(LocalServer server, String signal, ProcessHandle process) {
+    private static boolean trySignal(LocalServer server, String signal, ProcessHandle process) {
         LOG.debug("Sending the signal {} to {}, process {}", signal, server.label(), process.pid());
         return ProcessRunner.run(
                         Duration.ofSeconds(10), server.binary().toString(), "--signal", signal + "=" + process.pid())
@@ -263,14 +263,14 @@ public final class Processes {
     static boolean awaitExit(LocalServer server, ProcessHandle process, Duration timeout) {
         long maxPolls = Math.max(1, timeout.toMillis() / POLL_INTERVAL.toMillis());
         for (long i = 0; i < maxPolls; i++) {
-            if (pollExit(process) || of(List.of(server)).isEmpty()) {
+            if (hasExitedAfterPoll(process) || of(List.of(server)).isEmpty()) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean pollExit(ProcessHandle process) {
+    private static boolean hasExitedAfterPoll(ProcessHandle process) {
         try {
             process.onExit().get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             return true;

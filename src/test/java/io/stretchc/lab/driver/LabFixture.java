@@ -33,7 +33,7 @@ public record LabFixture(LocalServer server, LabDriver driver) {
                 directory.resolve("topology.yaml"),
                 Topologies.resolve(Topologies.STRETCH),
                 firstPort,
-                false,
+                /* useNamespaces= */ false,
                 null,
                 model -> new ServerBinary(binary, new ServerVersion(2, 10, 27), Origin.PATH),
                 new ConfigCompiler(Topologies.templates())::compile,
