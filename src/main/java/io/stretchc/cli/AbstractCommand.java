@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The base of all subcommands: provides the console, and turns the result or an expected exception into an exit code. */
+/**
+ * The base of all subcommands: provides the console, and turns the result or an expected exception into an exit code.
+ */
 abstract class AbstractCommand implements Callable<Integer> {
     /** The footer heading of a command with one example. */
     static final String EXAMPLE = "%nExample:%n";

@@ -69,7 +69,10 @@ final class LabFetchCommand extends AbstractCommand {
         return listOnly ? list(versions, finder, console) : fetch(versions, finder, console);
     }
 
-    /** This is not a picocli converter, since picocli reports an argument that one rejects as "unmatched", without the reason. */
+    /**
+     * This is not a picocli converter, since picocli reports an argument that one rejects as "unmatched", without the
+     * reason.
+     */
     private static WantedVersion parseVersion(String argument) {
         return WantedVersion.parse(argument)
                 .orElseThrow(() -> new UsageException(

@@ -13,7 +13,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Selects a lab: by {@code --lab}, else by a topology file among the arguments, else as the only one that is running. */
+/**
+ * Selects a lab: by {@code --lab}, else by a topology file among the arguments, else as the only one that is running.
+ */
 final class LabSelection {
     @Option(names = "--lab", paramLabel = "NAME", description = "The lab, if more than one runs.")
     private @Nullable String labName;

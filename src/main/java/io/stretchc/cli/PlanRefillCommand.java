@@ -7,7 +7,9 @@ import io.stretchc.recovery.plan.Scenario;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code stretchc plan refill}: plans how streams whose leader lacks messages are refilled from their fullest replica. */
+/**
+ * {@code stretchc plan refill}: plans how streams whose leader lacks messages are refilled from their fullest replica.
+ */
 @Command(
         name = "refill",
         description = {

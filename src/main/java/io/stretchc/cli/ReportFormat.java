@@ -1,6 +1,8 @@
 package io.stretchc.cli;
 
-/** The formats of {@code diff}, {@code drift} and {@code simulate}. The constants are spelled as the user types them. */
+/**
+ * The formats of {@code diff}, {@code drift} and {@code simulate}. The constants are spelled as the user types them.
+ */
 enum ReportFormat {
     text,
     markdown,

@@ -72,7 +72,9 @@ public record CommandDriver(
     private static final Duration COPY_TIMEOUT = Duration.ofHours(12);
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(server|site|host|store|run|version|config)}");
-    /** A command of the {@code lifecycle}, with its placeholders. The template is empty if the topology omits the key. */
+    /**
+     * A command of the {@code lifecycle}, with its placeholders. The template is empty if the topology omits the key.
+     */
     private record LifecycleCommand(String key, List<String> template) {
         boolean isDeclared() {
             return !template.isEmpty();

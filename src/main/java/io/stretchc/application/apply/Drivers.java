@@ -116,7 +116,7 @@ record Drivers(
                 new ManualStepRenderer(console, options, topology.topology().backbone());
         var manualDriver = new ManualDriver(
                 plan,
-                step -> renderer.apply(step.byHand().expect()),
+                renderer::render,
                 question -> console.asks() && console.ask(question).equals("done"));
         String runName = PlanFile.dated(console.clock().now(), planId);
         Path copiesDirectory = Path.of(options.copies() == null ? options.file() + ".stores" : options.copies())

@@ -82,7 +82,9 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
         return logins;
     }
 
-    /** Finds the lab that {@code --lab} names or, unless other options point elsewhere, the one that runs the topology. */
+    /**
+     * Finds the lab that {@code --lab} names or, unless other options point elsewhere, the one that runs the topology.
+     */
     public Optional<LocalCluster> findLocalCluster(Console console, @Nullable ResolvedTopology topology)
             throws CredentialsException {
         String name = options.get(ConnectionOption.LAB);
@@ -95,7 +97,9 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
         return console.localClusters().findByTopology(topology);
     }
 
-    /** Finds the lab that {@code --lab} names or, unless other options point elsewhere, the only one that is running. */
+    /**
+     * Finds the lab that {@code --lab} names or, unless other options point elsewhere, the only one that is running.
+     */
     public Optional<LocalCluster> findDefaultLocalCluster(Console console) throws CredentialsException {
         String name = options.get(ConnectionOption.LAB);
         if (name != null) {

@@ -45,7 +45,9 @@ public interface LocalCluster {
      */
     Driver createDriver(String clusterName, Path copiesDirectory, Binaries binaries);
 
-    /** Deploys the configurations of a new topology. Running servers keep their settings until they reload or restart. */
+    /**
+     * Deploys the configurations of a new topology. Running servers keep their settings until they reload or restart.
+     */
     void beginChange(Console console, LiveTopology topology, Path file) throws LocalServerException;
 
     /** Records that all servers now run this topology; see {@link #findAppliedTopology}. */

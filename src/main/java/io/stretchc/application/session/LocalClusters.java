@@ -39,6 +39,8 @@ public interface LocalClusters {
      */
     Optional<LocalCluster> findByTopology(ResolvedTopology topology) throws CredentialsException;
 
-    /** Finds the only running cluster or, if none is running, the only existing one. Empty if the choice is ambiguous. */
+    /**
+     * Finds the only running cluster or, if none is running, the only existing one. Empty if the choice is ambiguous.
+     */
     Optional<LocalCluster> findDefault();
 }
