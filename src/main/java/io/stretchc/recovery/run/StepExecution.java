@@ -172,10 +172,7 @@ final class StepExecution {
         if (state != ExecutionState.CALLING) {
             repairs.startDueRepair(snapshot);
         }
-        if (isReadyToCall(snapshot)) {
-            if (!checkUnplannedLosses(snapshot)) {
-                return;
-            }
+        if (isReadyToCall(snapshot) && checkUnplannedLosses(snapshot)) {
             call(snapshot);
         }
         session.deletedStreams.detect(conditions.awaited(snapshot, callStatus()), snapshot);

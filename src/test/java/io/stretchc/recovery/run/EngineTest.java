@@ -799,4 +799,21 @@ class EngineTest {
                 .hasMessageContaining("`us_1` was removed by this plan, but is a member of the meta group again.")
                 .hasMessageContaining("Make a new plan");
     }
+
+    @Test
+    void aRemovalTimesOutIfLostStreamsCanNeverBeListed() {
+        var run = SimulatedRun.of("recover", "2.10.27");
+        run.cluster().listingFails = true;
+        run.cluster().snapshotFilter = snapshot -> {
+            assertThat(Duration.ofNanos(run.cluster().nanos())).isLessThan(Duration.ofHours(1));
+            return snapshot;
+        };
+
+        assertThatThrownBy(run::runToEnd)
+                .isInstanceOfSatisfying(
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
+                .hasMessageContaining("The streams cannot be listed");
+        assertThat(run.cluster().calls()).noneMatch(call -> call.startsWith(REMOVAL));
+    }
 }

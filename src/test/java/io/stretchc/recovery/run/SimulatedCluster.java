@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamApiError;
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
@@ -117,6 +118,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** The step before whose first call the process is suspended for a while. */
     String suspendedBefore = "";
 
+    boolean listingFails;
     /** How often the engine has listed the streams without a replica. */
     int listingCount;
 
@@ -584,8 +586,11 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     @Override
-    public Unheld unheld() {
+    public Unheld unheld() throws QueryFault {
         passKillPoint();
+        if (listingFails) {
+            throw QueryFault.unreachable("The streams cannot be listed.");
+        }
         listingCount++;
         StreamState any = currentSnapshot().streams().get(0);
         var nothing = new StreamState.Now(null, List.of());
