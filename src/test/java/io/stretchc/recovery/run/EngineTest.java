@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -815,5 +816,31 @@ class EngineTest {
                         failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
                 .hasMessageContaining("The streams cannot be listed");
         assertThat(run.cluster().calls()).noneMatch(call -> call.startsWith(REMOVAL));
+    }
+
+    @Test
+    void aServerIsNotRestartedWhileAConsumerWouldLoseItsQuorum() throws Exception {
+        var run = SimulatedRun.of("upgrade", "2.12.15");
+        Duration catchUpTime = Duration.ofSeconds(40);
+        run.cluster().snapshotFilter =
+                snapshot -> run.cluster().nanos() < catchUpTime.toNanos() ? withLaggingConsumer(snapshot) : snapshot;
+        run.cluster().beforeCall =
+                () -> assertThat(Duration.ofNanos(run.cluster().nanos())).isGreaterThanOrEqualTo(catchUpTime);
+
+        run.runToEnd();
+
+        assertThat(run.cluster().completedRestarts).isPositive();
+        assertThat(run.violations()).isEmpty();
+    }
+
+    /** Gives {@code foo} a consumer with a replica on every server, none of which keeps up. */
+    private static ClusterSnapshot withLaggingConsumer(ClusterSnapshot snapshot) {
+        List<Member> peers = snapshot.meta().members().stream()
+                .map(peer -> peer.keepingUp(false))
+                .toList();
+        var position = new ConsumerState.Now(new ServerName("emea_1"), 0, 0, 0, 0, 0, 0);
+        var consumer = new ConsumerState("billing", /* durable= */ true, peers.size(), "{}", peers, position);
+        return StuckClusters.withFoo(
+                snapshot, stream -> stream.with(stream.members(), List.of(consumer), stream.now()));
     }
 }
