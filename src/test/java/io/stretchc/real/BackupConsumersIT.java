@@ -8,6 +8,7 @@ import io.nats.client.Message;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.StreamConfiguration;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -111,11 +112,24 @@ final class BackupConsumersIT {
                     .numReplicas(1)
                     .build();
             await().ignoreExceptions().until(() -> streams.addOrUpdateConsumer("S", consumer) != null);
+            awaitPullRequestsServed(client, name);
             client.connection().jetStream().publish("s." + name, new byte[] {1});
             client.connection().jetStream().publish("s." + name, new byte[] {2});
             next(client, name).ackSync(Duration.ofSeconds(10));
         }
         return streams;
+    }
+
+    /**
+     * Waits until pull requests reach a new consumer. The reply to its creation can arrive before the client's server
+     * knows of its subscription, and a request sent in between is dropped. The consumer must have no messages yet, so
+     * that the probe takes none.
+     */
+    private static void awaitPullRequestsServed(Client client, String consumer) {
+        String subject = "$JS.API.CONSUMER.MSG.NEXT.S." + consumer;
+        byte[] probe = "{\"batch\":1,\"no_wait\":true}".getBytes(StandardCharsets.UTF_8);
+        await().pollDelay(Duration.ZERO)
+                .until(() -> client.connection().request(subject, probe, Duration.ofSeconds(1)) != null);
     }
 
     private static Message next(Client client, String consumer) throws Exception {

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @DisabledOnOs(OS.WINDOWS)
 final class BackupKindsIT {
-    private static final int PORTS = 21_200;
+    private static final int PORTS = 28_400;
     private static final int MESSAGES = 40;
     private static final List<String> STREAMS = List.of("OBJ_store", "mirror", "origin", "sourced", "work");
     private static final Duration LONG = Duration.ofSeconds(90);

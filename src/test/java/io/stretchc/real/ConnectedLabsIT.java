@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Two labs that are one super-cluster: each is seen by itself, and one is lost and comes back. */
 @Tag("long")
 final class ConnectedLabsIT {
-    private static final int FIRST = 23_300;
+    private static final int FIRST = 28_200;
 
     @TempDir
     private Path home = Path.of("");

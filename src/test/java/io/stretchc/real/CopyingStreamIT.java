@@ -51,9 +51,12 @@ final class CopyingStreamIT {
 
             writes.set(false);
             writer.join();
-            List<Long> all = lab.lastSequences("foo");
-            assertThat(all.get(0)).isGreaterThan(lab.messages());
+            // A follower of the origin can still be behind when the last write is acknowledged.
             await().untilAsserted(() -> {
+                List<Long> all = lab.lastSequences("foo");
+                assertThat(all).hasSize(3);
+                assertThat(all).containsOnly(all.get(0));
+                assertThat(all.get(0)).isGreaterThan(lab.messages());
                 assertThat(lab.lastSequences("mirror")).isEqualTo(all);
                 assertThat(lab.lastSequences("taker")).isEqualTo(all);
             });

@@ -333,17 +333,16 @@ final class HinderedApplyIT {
         Process apply = lab.start("--pause-after", "await-leader");
         await().until(() -> lab.events("run").size() > runs);
         signal("-STOP", server);
-        long told = Files.size(lab.said());
+        int told = Files.readString(lab.said()).length();
         try {
-            await().until(() ->
-                    Files.readString(lab.said()).substring((int) told).contains("  waiting: "));
+            await().until(() -> Files.readString(lab.said()).substring(told).contains("  waiting: "));
         } finally {
             signal("-CONT", server);
         }
         lab.good("lab", "start", "emea_3");
         assertThat(apply.waitFor(3, TimeUnit.MINUTES)).isTrue();
         assertThat(apply.exitValue()).as(Files.readString(lab.said())).isEqualTo(5);
-        assertThat(Files.readString(lab.said()).substring((int) told)).contains("paused after `await-leader`");
+        assertThat(Files.readString(lab.said()).substring(told)).contains("paused after `await-leader`");
     }
 
     private static void aSurvivorDies(LostSites lab) throws IOException {

@@ -142,11 +142,22 @@ final class LabIT {
         try {
             assertThat(lab("start", "us_1").code()).isZero();
             String ledger = home.resolve("ledger.jsonl").toString();
-            assertThat(lab("load", STRETCH, "--for", "10s", "--rate", "600", "--ledger", ledger)
-                            .code())
-                    .isZero();
-            await().untilAsserted(() ->
-                    assertThat(stretchc("status", STRETCH).out()).contains("JetStream is off there", "make room"));
+            // The tag gives both streams a replica on us_1.
+            Stretchc load = lab(
+                    "load",
+                    STRETCH,
+                    "--streams",
+                    "r3,kv",
+                    "--tag",
+                    "ha:1",
+                    "--for",
+                    "3s",
+                    "--rate",
+                    "600",
+                    "--ledger",
+                    ledger);
+            assertThat(load.code()).as(load.toString()).isZero();
+            publishUntilJetStreamIsDisabled();
 
             assertThat(lab("kill", "us_1").code()).isZero();
             assertThat(lab("fill", "--undo", "us_1").out()).isEqualTo("with room again: us_1\n");
@@ -155,6 +166,22 @@ final class LabIT {
             assertThat(lab("audit", STRETCH, "--ledger", ledger).code()).isZero();
         } finally {
             lab("down"); // else the disk stays mounted
+        }
+    }
+
+    /**
+     * Publishes to {@code foo}, which has a replica on {@code us_1}, until {@code status} reports the full disk. How much
+     * a timed load writes depends on the speed of the machine.
+     */
+    private void publishUntilJetStreamIsDisabled() {
+        LabEnv account = LabEnv.parse(lab("env", "--account", "acc1").out());
+        try (var client = Client.connect(account.options())) {
+            await().untilAsserted(() -> {
+                for (int i = 0; i < 16; i++) {
+                    client.connection().publish("foo.ballast", new byte[32 * 1024]);
+                }
+                assertThat(stretchc("status", STRETCH).out()).contains("JetStream is off there", "make room");
+            });
         }
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 final class LaterElectionsIT {
-    private static final int PORTS = 24_500;
+    private static final int PORTS = 28_600;
 
     @Test
     void theStreamAndItsConsumerGetTheirReplicasBack(@TempDir Path home) throws Exception {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A load through the sudden death and return of a server that leads: nothing that was acknowledged is lost. */
 final class LoadUnderFaultsIT {
-    private static final int PORTS = 182;
+    private static final int PORTS = 285;
 
     @ParameterizedTest
     @ValueSource(strings = "2.15.1")

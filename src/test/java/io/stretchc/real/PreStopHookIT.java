@@ -37,7 +37,7 @@ final class PreStopHookIT {
                 "1",
                 "--server-version",
                 "2.12.15");
-        stretchc("lab", "up", home + "/prod.yaml", "--ports", "17700");
+        stretchc("lab", "up", home + "/prod.yaml", "--ports", "28100");
         try {
             long server = SystemView.json(stretchc("lab", "status", "--format", "json"))
                     .at("/labs/0/servers/0/pid")

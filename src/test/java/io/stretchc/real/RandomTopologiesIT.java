@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** On servers started from the compiled files of a random topology, a successful {@code apply} leaves nothing to plan. */
 final class RandomTopologiesIT {
-    private static final int FIRST_PORT = 27_700;
+    private static final int FIRST_PORT = 28_800;
     private static final int CHANGES = 3;
 
     private final Map<String, String> environment = new TreeMap<>(System.getenv());

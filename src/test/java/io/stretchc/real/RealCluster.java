@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -21,11 +22,15 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** Servers booted from a directory of compiled files, as {@code out/STRETCH}. */
 final class RealCluster implements AutoCloseable {
+    private static final Duration FORMATION_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration FINAL_TIMEOUT = Duration.ofMinutes(3);
+
     private final Path binary;
     private final Path compiled;
     private final Path home;
     private final Map<String, String> environment;
     private final Map<String, RealServer> running = new LinkedHashMap<>();
+    private boolean hasFormed;
 
     private RealCluster(Path binary, Path compiled, Path home, Map<String, String> environment) {
         this.binary = binary;
@@ -75,27 +80,49 @@ final class RealCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until one server names itself leader of the meta group and sees these members, all current and online.
+     * Waits until one server claims to lead the meta group and reports these peers, all current and online.
      *
-     * <p>A group that forms while the machine is busy can come up without one of its servers and stay so: seen in 2 of
-     * 25 starts of 2.10.27 under load, {@code cluster_size 5}. A stepdown does not mend it, a restart of the missing
-     * server does at once; so that is what happens here, once and only for servers that a majority already left out.
+     * <p>On a busy machine, nats-server 2.10.27 can start without learning the Raft subjects of its peers. The group then
+     * forms without that server (2 of 25 starts under load, {@code cluster_size 5}). A leader stepdown does not help, but
+     * a restart does, so servers that a majority has left out are restarted once.
      *
-     * @return what that leader says
+     * <p>Six new servers of 2.10.27 can also elect no leader at all. In that case all are restarted once, but only while
+     * the group has never formed: later, a missing leader is a result that the test must see.
+     *
+     * @return the leader's JSZ reply
      */
     JsonNode awaitMetaGroup(SystemView view, List<String> members) {
+        Optional<JsonNode> leader = tryAwaitMetaGroup(view, members);
+        if (leader.isEmpty() && !hasFormed && view.metaLeaders().isEmpty()) {
+            names().forEach(this::restart);
+            leader = tryAwaitMetaGroup(view, members);
+        }
+        if (leader.isEmpty()) {
+            restartServersLeftOut(view, members);
+        }
+        hasFormed = true;
+        return leader.orElseGet(() -> await(view, members, FINAL_TIMEOUT));
+    }
+
+    private Optional<JsonNode> tryAwaitMetaGroup(SystemView view, List<String> members) {
         try {
-            return await(view, members, Duration.ofSeconds(20));
+            return Optional.of(await(view, members, FORMATION_TIMEOUT));
         } catch (ConditionTimeoutException e) {
-            List<JsonNode> leaders = view.metaLeaders();
-            List<String> seen = leaders.isEmpty() ? members : SystemView.members(leaders.get(0));
-            List<String> missing = members.stream()
-                    .filter(m -> running.containsKey(m) && !seen.contains(m))
-                    .toList();
-            if (2 * missing.size() < members.size()) {
-                missing.forEach(this::restart);
-            }
-            return await(view, members, Duration.ofMinutes(3));
+            return Optional.empty();
+        }
+    }
+
+    private void restartServersLeftOut(SystemView view, List<String> members) {
+        List<JsonNode> leaders = view.metaLeaders();
+        if (leaders.isEmpty()) {
+            return;
+        }
+        List<String> current = SystemView.members(leaders.get(0));
+        List<String> leftOut = members.stream()
+                .filter(name -> running.containsKey(name) && !current.contains(name))
+                .toList();
+        if (2 * leftOut.size() < members.size()) {
+            leftOut.forEach(this::restart);
         }
     }
 

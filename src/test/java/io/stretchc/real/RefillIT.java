@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
 final class RefillIT {
-    private static final int PORTS = 19_100;
+    private static final int PORTS = 28_300;
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27"})

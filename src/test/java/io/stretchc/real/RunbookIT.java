@@ -195,7 +195,7 @@ final class RunbookIT {
     /** A lab with five messages in foo, and the contexts of a person. */
     private void lab(String version) throws Exception {
         assumeTrue(NatsCli.find().isPresent(), "no nats CLI on PATH, and STRETCHC_NATS_CLI names none");
-        stretchc(0, "lab", "up", STRETCH, "--server-version", version, "--ports", "17950");
+        stretchc(0, "lab", "up", STRETCH, "--server-version", version, "--ports", "28700");
         contexts();
         try (var client = Client.connect(env("--account", "acc1").options())) {
             for (int i = 1; i <= 5; i++) {

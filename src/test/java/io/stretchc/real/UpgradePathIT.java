@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * first, or with `--direct` adds a feature flag that spares them.
  */
 @Tag("long")
+@ExtendWith(FixedPorts.class)
 final class UpgradePathIT {
     private static final List<String> MEMBERS = List.of("east_1", "east_2", "west_1", "west_2", "witness_1");
     private static final String NEW = "east_1";
