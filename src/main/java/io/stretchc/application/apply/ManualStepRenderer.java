@@ -14,7 +14,6 @@ import io.stretchc.recovery.steps.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,19 +23,12 @@ import java.util.stream.Stream;
  * two placeholders: {@code OUT/} for the directory of the compiled files, and a {@code --context} option for the
  * credentials of the {@code nats} CLI.
  */
-record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cluster)
-        implements UnaryOperator<String> {
+record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cluster) {
     /** The plan's explanation of {@code OUT/}, which is dropped together with the placeholder. */
     private static final Pattern OUT_EXPLANATION =
             Pattern.compile(", where OUT is the output directory of `stretchc compile`( or `stretchc arbiter`)?,?");
 
     private static final Pattern CONTEXT_OPTION = Pattern.compile(" --context='?([^' `]+)'?");
-
-    // REMOVE: render(step), together with `implements UnaryOperator<String>`
-    @Override
-    public String apply(String text) {
-        return fillPlaceholders(text);
-    }
 
     String render(Step step) {
         Path helmValues = Path.of(options.out(), cluster.directory(), "helm");

@@ -9,8 +9,6 @@ import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Decides whether servers can be stopped now. An obstacle in any of the snapshots counts.
@@ -18,16 +16,6 @@ import java.util.stream.Stream;
  * @param snapshots the snapshots, oldest first
  */
 public record StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> snapshots, Set<StopTolerance> tolerances) {
-
-    // REMOVE: the canonical constructor, with a Set<StopTolerance>
-    public StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> snapshots, boolean singles, boolean mixed) {
-        this(
-                topology,
-                snapshots,
-                Stream.of(StopTolerance.values())
-                        .filter(t -> t == StopTolerance.MIXED_VERSIONS ? mixed : singles)
-                        .collect(Collectors.toSet()));
-    }
 
     /**
      * Answers for the servers, or for a subset of them if they cannot all stop at once.

@@ -98,37 +98,38 @@ final class ApplySession {
         if (!progress.anyCalled()) {
             return preflight;
         }
-        var silent = new TreeSet<ServerName>();
-        var answering = new TreeSet<ServerName>();
-        for (Condition c : preflight) {
-            silent.addAll(c.silent());
-            answering.addAll(c.answering());
+        var down = new TreeSet<ServerName>();
+        var reachable = new TreeSet<ServerName>();
+        for (Condition condition : preflight) {
+            down.addAll(condition.silent());
+            reachable.addAll(condition.answering());
         }
         for (Step step : plan().steps()) {
             Action action = step.action();
             if (progress.called(step.id())) {
-                Stream.ofNullable(action.starts()).forEach(silent::remove);
-                Stream.ofNullable(action.stops()).forEach(answering::remove);
+                Stream.ofNullable(action.starts()).forEach(down::remove);
+                Stream.ofNullable(action.stops()).forEach(reachable::remove);
             }
             if (progress.called(step.id()) && !progress.done(step.id())) {
-                Stream.ofNullable(action.restarts()).forEach(answering::remove);
+                Stream.ofNullable(action.restarts()).forEach(reachable::remove);
             }
         }
-        return List.of(new Silent(List.copyOf(silent)), new Answering(List.copyOf(answering)));
+        return List.of(new Silent(List.copyOf(down)), new Answering(List.copyOf(reachable)));
     }
 
     /**
      * Returns the required servers that are unreachable and no longer in the meta group, although no step removes them.
      */
-    List<ServerName> findServersRemovedByOthers(ClusterSnapshot seen) {
-        return seen.meta().now().leader() == null
-                ? List.of()
-                : requiredServers().stream()
-                        .filter(s -> seen.server(s).isEmpty() && !Peer.of(s).listed(seen))
-                        .filter(s -> plan().steps().stream()
-                                .map(Step::action)
-                                .noneMatch(a -> Peer.of(s).equals(a.leavesMetaGroup())))
-                        .toList();
+    List<ServerName> findServersRemovedByOthers(ClusterSnapshot snapshot) {
+        if (snapshot.meta().now().leader() == null) {
+            return List.of();
+        }
+        return requiredServers().stream()
+                .filter(server ->
+                        snapshot.server(server).isEmpty() && !Peer.of(server).listed(snapshot))
+                .filter(server -> plan().steps().stream()
+                        .noneMatch(step -> Peer.of(server).equals(step.action().leavesMetaGroup())))
+                .toList();
     }
 
     /** Returns the servers that the preflight check requires to be reachable. */
@@ -136,7 +137,7 @@ final class ApplySession {
         return plan().steps().stream()
                 .filter(s -> s.action().is(COUNTS_SERVERS))
                 .flatMap(s -> adjustPreflight(s.after()).stream())
-                .flatMap(c -> c.answering().stream())
+                .flatMap(condition -> condition.answering().stream())
                 .distinct()
                 .toList();
     }
@@ -188,13 +189,13 @@ final class ApplySession {
      * Makes a call on another thread, unless the process was suspended since the decision, which may be outdated by
      * now.
      *
-     * @param decided the value of {@link Clock#nanos} when the engine decided on the call
+     * @param decidedNanos the value of {@link Clock#nanos} when the engine decided on the call
      */
-    CompletableFuture<Call.Reply> submit(Call call, long decided) {
+    CompletableFuture<Call.Reply> submit(Call call, long decidedNanos) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        if (clock().nanos() - decided > ClusterPoller.SUSPENSION_THRESHOLD.toNanos()) {
+                        if (clock().nanos() - decidedNanos > ClusterPoller.SUSPENSION_THRESHOLD.toNanos()) {
                             return Call.Reply.passing("This run was suspended before the call was made.");
                         }
                         return call.making().make();
@@ -207,17 +208,17 @@ final class ApplySession {
 
     /** Prints that a step is done. Steps are reported in plan order, so the line may wait for earlier steps. */
     void reportDone(Step step, long millis, Entry.How how) {
-        int n = plan().steps().indexOf(step) + 1;
-        String what = switch (how) {
+        int stepNumber = plan().steps().indexOf(step) + 1;
+        String result = switch (how) {
             case CALLED -> "done";
             case HELD -> "already holds";
             case SEEN -> "seen";
             case DECLINED -> "skipped (declined by the operator)";
             case DELETED -> "skipped (its stream was deleted)";
         };
-        String line = "[" + n + "/" + plan().steps().size() + "] " + step.id() + ": " + what + ", "
+        String line = "[" + stepNumber + "/" + plan().steps().size() + "] " + step.id() + ": " + result + ", "
                 + String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
-        bufferedReports.put(n, line);
+        bufferedReports.put(stepNumber, line);
         while (doneInOrderCount < plan().steps().size()
                 && progress.done(plan().steps().get(doneInOrderCount).id())) {
             doneInOrderCount++;

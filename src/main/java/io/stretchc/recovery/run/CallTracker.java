@@ -130,7 +130,12 @@ final class CallTracker {
             return;
         }
         Call.Reply reply = join(pendingReply);
-        LOG.debug("Step {}: call returned, success={}, retryable={}", step.id(), reply.good(), reply.passing());
+        LOG.debug(
+                "Step {}: {} returned, success={}, retryable={}",
+                step.id(),
+                repair == null ? "call" : repair.policy().kind(),
+                reply.good(),
+                reply.passing());
         if (!reply.text().equals(lastReply)) {
             lastReply = reply.text();
             session.write(replyEntry(reply.text()));
