@@ -6,11 +6,11 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a topology says, which no step changes.
+ * The part of a {@link World} that comes from the topology, and that no step changes.
  *
- * @param uniquePrefix the prefix of the tag whose values must differ between the replicas of a stream; empty if there is none
- * @param servers the servers that it declares as running
- * @param topology its streams and placements; null for a world without any
+ * @param uniquePrefix the prefix of the tag that must differ between the replicas of a stream; empty if there is none
+ * @param servers the servers that should run
+ * @param topology the source of declared streams and placements; null for a world without any
  */
 public record Declaration(
         String uniquePrefix,

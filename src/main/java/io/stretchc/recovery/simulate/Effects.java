@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The effect of each action on a world, as it was observed on real servers of that version. */
 public record Effects(World world) implements Action.Visitor<Outcome> {
-    /** Applies an action to a world, and lets the world settle. */
+    /** Applies an action to a world, and lets leaders step down and be elected as they would by themselves. */
     public static Outcome of(Action action, World world) {
         StreamId stream = action.stream();
         if (stream != null && !action.is(CREATES) && !world.streams().containsKey(stream)) {
@@ -106,7 +106,10 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
         return new Done(elected);
     }
 
-    /** A server that joined becomes current soon; one that the leader does not list never does (2.10.27 at a busy start). */
+    /**
+     * A server that joined soon becomes current. One that the leader does not list never does (2.10.27, at a busy
+     * start).
+     */
     @Override
     public Outcome awaitMembers(AwaitMembers action) {
         World elected = world.afterElection();
@@ -122,14 +125,17 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
         return world.meta().leader() == null ? new Done(elected) : new AlreadyDone(world);
     }
 
-    /** A rescue ends by itself; a leader that had only a lowered quorum then steps down. */
+    /** A rescue expires by itself; a leader that had only the lowered quorum then steps down. */
     @Override
     public Outcome awaitNaturalQuorum(AwaitNaturalQuorum action) {
         Meta meta = world.meta();
         return meta.rescue().isEmpty() ? new AlreadyDone(world) : new Done(world.with(meta.withNaturalQuorum()));
     }
 
-    /** {@code META.RESCUE} on 2.15.1: one reply per server, 10224 where a leader is known or the number is out of range. */
+    /**
+     * {@code META.RESCUE} gets one reply per server: error 10224 if a leader is known or the quorum is out of range
+     * (2.15.1).
+     */
     @Override
     public Outcome rescueQuorum(RescueQuorum action) {
         Meta meta = world.meta();
@@ -176,7 +182,7 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
                 : effectsOn(action).restore(action.tags(), action.replicas(), 0);
     }
 
-    /** Settings other than placement and replicas are no part of a world. */
+    /** A world models no settings of a stream other than placement and replicas. */
     @Override
     public Outcome editStream(EditStream action) {
         return new Done(world);
@@ -192,14 +198,14 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
         return effectsOn(action).recreate(action.tags(), 0);
     }
 
-    /** {@code STREAM.RESTORE} after a deletion: refused when it would replace anything that is held. */
+    /** {@code STREAM.RESTORE} after a deletion. It is refused if it would replace messages of a running server. */
     @Override
     public Outcome restoreStream(RestoreStream action) {
         return effectsOn(action)
                 .restore(action.tags(), action.replicas(), action.backup().lastSequence());
     }
 
-    /** From 2.11 on the leader can be named; before, the step-down is repeated until one of the servers leads. */
+    /** From 2.11 on, a step-down can name the next leader; before, it is repeated until a preferred server wins. */
     @Override
     public Outcome moveMetaLeader(MoveMetaLeader action) {
         Meta meta = world.meta();
@@ -233,13 +239,15 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
         return effectsOn(action).removePeer(world.nameOf(action.peer()));
     }
 
-    /** Leaders of other streams step down; these keep their members, so they elect others. */
+    /** Leaders of mirroring and sourcing streams step down. These keep their peers, so they elect new leaders. */
     @Override
     public Outcome resumeCopying(ResumeCopying action) {
         return new Done(world);
     }
 
-    /** Polls until everything is as it should be; meanwhile a lowered quorum that is no longer needed ends (five minutes). */
+    /**
+     * Verification polls until it passes; meanwhile, a lowered quorum that is no longer needed expires (five minutes).
+     */
     @Override
     public Outcome verifyCluster(VerifyCluster action) {
         Meta meta = world.meta();
@@ -249,7 +257,9 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
     }
 
     /**
-     * Starts a server. With the name of a dead one it is the same peer. A removed name is not admitted, whatever its store (2.10.27, 2.11.17, 2.12.15, 2.15.1). If there is a leader, any other server joins the group at once; if not, it only adds its vote.
+     * A server that starts under the name of a dead one is the same peer. A removed name is not admitted, whatever its
+     * store (2.10.27, 2.11.17, 2.12.15, 2.15.1). Any other server joins the meta group at once if there is a leader;
+     * without one, it only adds its vote.
      */
     @Override
     public Outcome startServer(StartServer action) {
@@ -278,15 +288,18 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
             started = started.mapStreams(s -> s.withEmptyStoresOn(List.of(name)))
                     .with(started.meta().withEmptyLogOn(name));
         }
-        return new Done(
-                started.meta().leader() == null
-                        ? started
-                        : refillStreams(
-                                started.with(started.meta().withPeer(name).withLogOn(name)), name, wasRemoved));
+        if (started.meta().leader() == null) {
+            return new Done(started);
+        }
+        World joined = started.with(started.meta().withPeer(name).withLogOn(name));
+        boolean refillsStreams = joined.generation() == Generation.RESCUE || wasRemoved;
+        return new Done(refillsStreams ? refillStreams(joined, name) : joined);
     }
 
     /**
-     * Returns whether the name is admitted: every member remembers removed names in its memory, and only the leader's memory counts, so a leader that was restarted since admits the name at once (2.10.27, 2.11.17, 2.12.15, 2.15.1). Later releases forget it after five minutes; a server that comes back waits for that, a reserve does not.
+     * Returns whether a removed name is admitted again. Peers keep removed names only in memory, and only the leader's
+     * count, so a leader that has restarted since admits the name at once (2.10.27, 2.11.17, 2.12.15, 2.15.1). Later
+     * versions forget the name after five minutes; a plan waits for that for a declared server, but not for a standby.
      */
     private boolean isRemovalForgotten(Role role) {
         ServerName leader = world.meta().leader();
@@ -295,7 +308,7 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
                         || (role == Role.SERVER && ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(world.version())));
     }
 
-    /** Restarts a server: it is away for some seconds, other servers take over what it led, and its memory is empty afterwards. */
+    /** A restarted server is down for some seconds, loses what it led, and forgets the removed names. */
     @Override
     public Outcome restartServer(RestartServer action) {
         ServerName name = action.server();
@@ -306,7 +319,7 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
         return world.forgetful().contains(name) ? new AlreadyDone(world) : restart(node, node.afterStart());
     }
 
-    /** Restarts a server with another release. The configuration and the store stay. */
+    /** An upgrade is a restart with another version, which keeps the configuration and the store. */
     @Override
     public Outcome upgradeServer(UpgradeServer action) {
         Node node = findJetStreamServer(action.server(), action.role());
@@ -330,12 +343,10 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
     }
 
     /**
-     * Refills streams: 2.15.1 adds a missing replica on a server that joins and matches; other versions did so when the server had been removed before, but not when it was new (2.9.10, 2.10.27, 2.12.15).
+     * Adds a server that joins to the streams that lack a replica and whose placement it matches. 2.15.1 always does
+     * this; 2.9.10, 2.10.27 and 2.12.15 do it for a readmitted server, but not for a new one.
      */
-    private static World refillStreams(World world, ServerName joined, boolean readmitted) {
-        if (world.generation() != Generation.RESCUE && !readmitted) {
-            return world;
-        }
+    private static World refillStreams(World world, ServerName joined) {
         return world.mapStreams(s -> {
             Set<ServerName> members = s.copies().keySet();
             boolean lacksReplica = s.leader() != null && members.size() < s.replicas() && !members.contains(joined);
@@ -359,18 +370,19 @@ public record Effects(World world) implements Action.Visitor<Outcome> {
                 .orElse(List.of());
     }
 
-    /** A reload: tags are used at once, and no stream moves (2.10.27, 2.11.17, 2.15.1). A server that does not run cannot be reloaded. */
+    /** A reload applies new tags at once, and moves no stream (2.10.27, 2.11.17, 2.15.1). */
     @Override
     public Outcome retagServer(RetagServer action) {
         Node node = findRunningServer(action.server());
-        return node == null
-                ? refusedReload(action.server())
-                : Tag.same(node.tags(), action.tags())
-                        ? new AlreadyDone(world)
-                        : new Done(world.with(node.withTags(action.tags())));
+        if (node == null) {
+            return refusedReload(action.server());
+        }
+        return Tag.same(node.tags(), action.tags())
+                ? new AlreadyDone(world)
+                : new Done(world.with(node.withTags(action.tags())));
     }
 
-    /** A new configuration: the other servers see its tags, and when the server read it. */
+    /** Of a new configuration, a world models only the tags and the time at which it was loaded. */
     @Override
     public Outcome configureServer(ConfigureServer action) {
         Node node = findRunningServer(action.server());

@@ -5,13 +5,13 @@ import io.stretchc.release.Quorum;
 import java.util.Set;
 
 /**
- * Voters of a meta group, counted by kind.
+ * Decides meta elections by counting voters by kind.
  *
- * @param size the size of the group, as its members count it
- * @param lowestQuorum the lowest quorum among members with a lowered one
- * @param rescuedPeers the number of members with a log that is not empty and a lowered quorum
- * @param regularPeers the number of members with a log that is not empty
- * @param emptyPeers the number of members with an empty log
+ * @param size the size of the group, as its peers count it
+ * @param lowestQuorum the lowest quorum among the rescued peers
+ * @param rescuedPeers the number of peers with a Raft log and a quorum lowered by {@code META.RESCUE}
+ * @param regularPeers the number of other peers with a Raft log
+ * @param emptyPeers the number of peers with an empty log
  * @param unknownVoters the number of empty servers that the group does not know
  */
 record ElectionModel(
@@ -22,7 +22,7 @@ record ElectionModel(
         int regularPeers,
         int emptyPeers,
         int unknownVoters) {
-    /** Counts the votes that matter. */
+    /** Counts the voters by kind. Removed servers do not vote. */
     static ElectionModel of(World world, Set<ServerName> voters) {
         Meta meta = world.meta();
         boolean supportsRescue = world.generation() == Generation.RESCUE;
@@ -47,7 +47,7 @@ record ElectionModel(
                 world.generation(), meta.size(), lowestQuorum, rescuedPeers, regularPeers, emptyPeers, unknownVoters);
     }
 
-    /** Returns whether one of them can win an election, for which a member must know of the group. */
+    /** Returns whether one of the voters can win an election. Only a peer with a log can be a candidate. */
     boolean canElectLeader() {
         int peersWithLog = rescuedPeers + regularPeers;
         if (peersWithLog == 0) {
@@ -63,7 +63,10 @@ record ElectionModel(
         return generation == Generation.EVERY_VOTE || all >= size ? all : peersWithLog;
     }
 
-    /** Returns whether they can split into two parts that both elect a leader. More voters never hurt: each part gets all that the other does not have. */
+    /**
+     * Returns whether the voters can be partitioned so that both sides elect a leader. More voters never hurt, so each
+     * side gets all that the other does not have.
+     */
     boolean canSplit() {
         for (int rescued = 0; rescued <= rescuedPeers; rescued++) {
             for (int regular = 0; regular <= regularPeers; regular++) {

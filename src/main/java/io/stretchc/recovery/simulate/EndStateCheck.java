@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the laws about the state that a plan leaves behind: it is the target. */
+/** Checks that a plan ends in its {@link ExpectedEndState}, and that a temporary failover stays reversible. */
 final class EndStateCheck extends SafetyCheck {
     private final ExpectedEndState expected = trace.expected();
     private final World end = trace.end();
@@ -62,7 +62,10 @@ final class EndStateCheck extends SafetyCheck {
         }
     }
 
-    /** The quorum decides whether a stream accepts writes: a leader that lost its followers still claims to lead for a while (2.10.27, 2.15.1). */
+    /**
+     * The quorum decides whether a stream accepts writes, because a leader that lost its followers still claims to lead
+     * for a while (2.10.27, 2.15.1).
+     */
     private void checkWritableStreamsStayWritable() {
         for (StreamGroup stream : trace.start().streams().values()) {
             StreamGroup streamAtEnd = end.streams().get(stream.id());
@@ -96,7 +99,7 @@ final class EndStateCheck extends SafetyCheck {
         }
     }
 
-    /** Whoever is a member in the end runs, and reserves have left; the last server may keep an arbiter beside it. */
+    /** Every peer must run, and standby servers must have left. A last remaining server may keep an arbiter. */
     private void checkMetaPeers() {
         boolean isLastServer =
                 reachable.stream().filter(s -> roleOf(s) != Role.ARBITER).count() <= 1;
@@ -119,7 +122,7 @@ final class EndStateCheck extends SafetyCheck {
         }
     }
 
-    /** A server that was removed before the plan began is not always its purpose. */
+    /** A plan need not deal with a server that was already removed when it began. */
     private boolean wasDisabled(Node node) {
         Node before = trace.start().nodes().get(node.name());
         return before != null && before.state() == Node.State.DISABLED;
@@ -130,7 +133,7 @@ final class EndStateCheck extends SafetyCheck {
         return node == null ? null : node.role();
     }
 
-    /** All of these servers can be stopped at once. */
+    /** It must be possible to stop all drained servers at once. */
     private void checkDrainedServersCanStop() {
         List<ServerName> drained = expected.drainedServers();
         if (drained.isEmpty()) {
@@ -153,7 +156,9 @@ final class EndStateCheck extends SafetyCheck {
     }
 
     /**
-     * When fewer servers are left than a stream has replicas, or one of its members is away elsewhere, the stream must at least accept writes. A stream that the loss report calls gone may be left alone: without its configuration it cannot be created anew.
+     * A stream must be fully replicated. If too few servers are left, or one of its peers may stay down, it must at
+     * least accept writes. A stream that the loss report calls gone may be left alone, because it cannot be recreated
+     * without its configuration.
      */
     private void checkStream(StreamGroup stream) {
         LossEntry entry = trace.losses().get(stream.id());
@@ -164,7 +169,7 @@ final class EndStateCheck extends SafetyCheck {
             return;
         }
         if (expected.fullyReplicated() == ExpectedEndState.FullyReplicated.CHANGED && !isChangedByPlan) {
-            return; // another law says that it must not get worse
+            return; // the rule WORSE covers this stream
         }
         if (stream.leader() == null) {
             report(SafetyRule.END, stream.id(), stream.id() + " does not accept writes");
@@ -211,13 +216,13 @@ final class EndStateCheck extends SafetyCheck {
         }
     }
 
-    /** Its placement has too few servers, and the plan is about something else. */
+    /** Returns whether too few servers match the placement, in a scenario that does not promise to fix that. */
     private boolean hasUnsatisfiablePlacement(StreamGroup stream) {
         return expected.fullyReplicated() == ExpectedEndState.FullyReplicated.PLACEABLE
                 && end.choosePeers(List.of(), stream.tags(), stream.replicas()).size() < stream.replicas();
     }
 
-    /** All its members ran from the beginning with a leader: a member that is behind catches up by itself. */
+    /** A lagging replica catches up by itself if the stream had a leader and the same running peers from the start. */
     private boolean catchesUpByItself(StreamGroup stream) {
         StreamGroup before = trace.start().streams().get(stream.id());
         SortedSet<ServerName> members = new TreeSet<>(stream.copies().keySet());

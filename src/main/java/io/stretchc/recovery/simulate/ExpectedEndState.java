@@ -13,16 +13,16 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cluster is when a plan is done. The laws and the end check compare the cluster with it, and never ask for the kind
- * of the scenario.
+ * The state in which a plan must leave the cluster. The safety checks and the end check of {@code apply} compare the
+ * cluster with it, and never ask for the kind of scenario.
  *
- * @param forbidsDegradation whether nothing is lost or comes back, so that no stream may get worse at any time
- * @param servers what becomes of the members of the meta group, and of servers that become members again
- * @param allowedStandbys the roles of reserves that may be members in the end
- * @param retagged the servers that get the tags of the topology before the streams follow them
- * @param streams the streams that become what the topology declares; all others keep their placement and replicas
- * @param fullyReplicated the streams that have all of their replicas in the end
- * @param holds the invariants that hold in the end
+ * @param forbidsDegradation whether nothing is lost or returns, so that no stream may get worse at any step
+ * @param servers the goal of each current or returning peer of the meta group
+ * @param allowedStandbys the roles of standby servers that may remain peers
+ * @param retagged the servers that get their declared tags before the streams follow
+ * @param streams the streams that get their declared placement and replicas; all others keep theirs
+ * @param fullyReplicated which streams must have all of their replicas
+ * @param holds the invariants that must hold
  */
 public record ExpectedEndState(
         Scenario scenario,
@@ -33,44 +33,44 @@ public record ExpectedEndState(
         SortedMap<StreamId, StreamGoal> streams,
         FullyReplicated fullyReplicated,
         Expectation holds) {
-    /** What becomes of a server. */
+    /** The state that a server must end in. */
     public enum ServerGoal {
-        /** It is a member and answers. */
+        /** A reachable peer of the meta group. */
         RUNS,
-        /** It stays a member, whether it answers or not: it may come back. */
+        /** A peer of the meta group that may be unreachable, because it may return. */
         STAYS,
-        /** It is no member and does not run. */
+        /** Neither a peer nor running. */
         GONE
     }
 
-    /** The tags and the number of replicas that a stream has. */
+    /** The placement tags and the number of replicas that a stream must end with. */
     public record StreamGoal(List<String> tags, int replicas) {}
 
-    /** Which streams have all of their replicas. */
+    /** Which streams must have all of their replicas. */
     public enum FullyReplicated {
         ALL,
-        /** Those for which there are enough servers. */
+        /** The streams whose placement has enough servers. */
         PLACEABLE,
-        /** Those that the plan changes. The others are not its purpose. */
+        /** Only the streams that the plan changes. */
         CHANGED
     }
 
-    /** The site that is away from the beginning to the end; null for none. */
+    /** Returns the site that is unreachable throughout the plan; null if there is none. */
     public @Nullable SiteName lostSite() {
         return scenario.lost();
     }
 
-    /** Returns whether that site is given up, with everything that only its servers hold. */
+    /** Returns whether the lost site is given up, with everything that only its servers hold. */
     public boolean isPermanentLoss() {
         return scenario.recovers();
     }
 
-    /** Returns whether the site that is away comes back with its data, so that nothing may exclude that. */
+    /** Returns whether the lost site will return with its data, which no step may rule out. */
     public boolean isTemporaryLoss() {
         return lostSite() != null && !isPermanentLoss();
     }
 
-    /** The servers that can be stopped together in the end. */
+    /** Returns the servers that it must be possible to stop together at the end. */
     public List<ServerName> drainedServers() {
         return scenario.relieved();
     }

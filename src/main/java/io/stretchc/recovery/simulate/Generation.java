@@ -3,18 +3,20 @@ package io.stretchc.recovery.simulate;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
 
-/** Versions of nats-server with the same election rules; {@link ServerFact} has the evidence. */
+/** A range of nats-server versions with the same election rules; {@link ServerFact} has the evidence. */
 public enum Generation {
     /** Up to 2.11: an empty voter counts like any other, and a candidate takes an unknown voter for a peer. */
     EVERY_VOTE,
-    /** 2.12.0 to 2.12.13, 2.14.0 to 2.14.3: an empty log's vote counts only when all members voted; unknown voters count. */
+    /**
+     * 2.12.0 to 2.12.13 and 2.14.0 to 2.14.3: the vote of an empty log counts only if as many servers vote as the group
+     * has peers. Unknown voters count.
+     */
     WHOLE_GROUP,
-    /** 2.12.14 and later, 2.14.4 and later: the same, and votes of peers that the group does not know are ignored. */
+    /** From 2.12.14 and 2.14.4: like {@link #WHOLE_GROUP}, but votes of unknown servers are ignored. */
     KNOWN_PEERS,
-    /** From 2.15 on: the same, and the quorum of a server can be lowered ({@code META.RESCUE}). */
+    /** From 2.15: like {@link #KNOWN_PEERS}, and {@code META.RESCUE} can lower the quorum of a server. */
     RESCUE;
 
-    /** The generation of a version. */
     public static Generation of(ServerVersion version) {
         if (ServerFact.META_RESCUE.isTrueFor(version)) {
             return RESCUE;

@@ -11,15 +11,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Checks that leaders move last. Moving the meta leader off an arbiter or stand-in does not count: it must happen before that server leaves. Nor does moving it off a server that restarts next. Looks at the whole plan, since the steps of one stream affect another here.
+ * Checks that leaders move last. Moving the meta leader off a server that is about to leave or restart does not count.
+ * This check reads the full plan and not one batch, because a step of one stream can disturb the leader of another.
  */
 final class LeaderOrderCheck {
     private LeaderOrderCheck() {}
 
     static Optional<Violation> check(SimulationTrace trace, StreamBatch batch, List<Step> plan) {
-        int executedSteps = trace.completedSteps() < batch.indices().size()
-                ? batch.indices().get(trace.completedSteps())
-                : plan.size();
+        int executedSteps = batch.indexInPlan(trace.completedSteps(), plan);
         int traceStep = 0;
         int lastLeaderMove = -1;
         for (int step = 0; step < executedSteps; step++) {
@@ -47,7 +46,10 @@ final class LeaderOrderCheck {
         return Optional.empty();
     }
 
-    /** Returns whether the next step restarts a server that the leader is not to be on, or scales the stream, which keeps the leader's replica. */
+    /**
+     * Returns whether a leader move only prepares the next step: a restart of another server, or scaling the stream,
+     * which keeps the leader's replica.
+     */
     private static boolean preparesNextStep(List<Step> plan, int step) {
         if (step + 1 == plan.size()) {
             return false;
@@ -60,18 +62,18 @@ final class LeaderOrderCheck {
     }
 
     /**
-     * Every member may lead in the end, so a leader that only leaves a server is not at home, and cannot be driven from it. A
-     * stream that is not in this world is like another that is.
+     * Returns whether a move accepts every final peer as the leader, so that no later step can undo it. A stream of
+     * another batch is checked there.
      */
     private static boolean allowsAnyLeader(Action action, World end) {
         StreamGroup stream = end.stream(action.stream());
-        return action.stream() == null
-                ? action.preferred().containsAll(end.meta().peers())
-                : stream == null
-                        || action.preferred().containsAll(stream.copies().keySet());
+        if (action.stream() == null) {
+            return action.preferred().containsAll(end.meta().peers());
+        }
+        return stream == null || action.preferred().containsAll(stream.copies().keySet());
     }
 
-    /** Returns whether a server that runs is still to leave the meta group. */
+    /** Returns whether a running server has yet to leave the meta group. */
     private static boolean hasDepartingPeers(World world, ExpectedEndState expected) {
         return world.meta().peers().stream().anyMatch(peer -> {
             Node node = world.nodes().get(peer);

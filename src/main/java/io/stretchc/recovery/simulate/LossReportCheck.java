@@ -12,7 +12,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** Checks the loss report of a recovery: for each stream that lost its majority, it must agree with what the servers hold. */
+/**
+ * Checks that the loss report of a recovery names every stream that lost its quorum, and agrees with what the survivors
+ * hold.
+ */
 final class LossReportCheck extends SafetyCheck {
     LossReportCheck(SimulationTrace trace) {
         super(trace);
@@ -26,7 +29,7 @@ final class LossReportCheck extends SafetyCheck {
         SortedSet<ServerName> reachable = trace.start().here();
         for (StreamGroup stream : trace.start().streams().values()) {
             LossEntry entry = trace.losses().get(stream.id());
-            // a member that answers without a copy has nothing, even where it can vote
+            // A reachable peer without a replica holds nothing, although it can vote.
             SortedMap<ServerName, Copy> survivingReplicas = stream.replicasWithData(reachable);
             if (entry == null && survivingReplicas.size() < Quorum.of(Math.max(1, groupSize(stream)))) {
                 reportMismatch(stream.id() + " lost its majority, but the loss report does not name it");
@@ -38,9 +41,7 @@ final class LossReportCheck extends SafetyCheck {
     }
 
     private void checkEntry(StreamGroup stream, SortedMap<ServerName, Copy> survivingReplicas, LossEntry entry) {
-        Fate actual = Fate.of(
-                survivingReplicas.size(),
-                groupSize(stream)); // of a stream that the leader only names, nobody knows more
+        Fate actual = Fate.of(survivingReplicas.size(), groupSize(stream));
         if (entry.fate() != actual && !matchesBackup(entry, actual)) {
             reportMismatch("the loss report says " + entry.fate() + " of " + stream.id() + ", but it is " + actual);
         }
@@ -52,13 +53,13 @@ final class LossReportCheck extends SafetyCheck {
         }
     }
 
-    /** For a stream that is gone with its configuration, only the backup shows how many replicas it had. */
+    /** If a stream is gone with its configuration, only its backup shows how many replicas it had. */
     private static boolean matchesBackup(LossEntry entry, Fate actual) {
         Backup backup = entry.backup();
         return backup != null && actual.gone() && entry.fate() == Fate.of(0, backup.replicas());
     }
 
-    /** Streams that come back from a backup must be in the loss report, and those in it must come back. */
+    /** The steps and the loss report must agree on the streams that are restored from backups. */
     private void checkBackups() {
         var restored = new TreeMap<StreamId, Backup>();
         for (Action action : trace.actions()) {
@@ -81,7 +82,7 @@ final class LossReportCheck extends SafetyCheck {
                 .forEach(id -> reportMismatch(id + " is restored from a backup, but the loss report does not name it"));
     }
 
-    /** The copies that the stream should have: what is acknowledged by fewer members was never meant to be safe. */
+    /** Returns the number of replicas that the quorum of a stream is measured against. */
     private static int groupSize(StreamGroup stream) {
         return Math.max(stream.copies().size(), stream.replicas());
     }

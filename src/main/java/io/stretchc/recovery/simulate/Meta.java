@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meta group of the model.
+ * The meta group in a {@link World}.
  *
- * @param peers the members
- * @param size the size as the servers count it; a group that formed without one of its servers counts less than there are names
- * @param informed the servers whose log of the group is not empty
- * @param rescue the lowered quorum of each server, as {@code META.RESCUE} leaves it: in memory, on servers that received it
- * @param rescued whether such a call was made before, so that it need not be repeated once there is a leader
- * @param leader null while no server claims to be leader
+ * @param size the size that the servers count; a group that formed without one of its servers counts fewer than it has
+ *     peers
+ * @param informed the peers whose Raft log is not empty
+ * @param rescue the quorum that {@code META.RESCUE} has set, in memory, on each server that received it
+ * @param rescued whether a rescue was requested, so that it need not be repeated once there is a leader
+ * @param leader null while no server claims to be the leader
  */
 public record Meta(
         SortedSet<ServerName> peers,
@@ -24,7 +24,7 @@ public record Meta(
         SortedMap<ServerName, Integer> rescue,
         boolean rescued,
         @Nullable ServerName leader) {
-    /** The votes that an election needs without a rescue. */
+    /** Returns the votes that an election needs without a rescue. */
     int quorum() {
         return Quorum.of(size);
     }
@@ -33,7 +33,7 @@ public record Meta(
         return new Meta(peers, size, informed, rescue, rescued, newLeader);
     }
 
-    /** The group with another member, whose log fills as soon as there is a leader. */
+    /** Adds a peer. Its log stays empty until there is a leader. */
     Meta withPeer(ServerName server) {
         int newSize = peers.contains(server) ? size : size + 1;
         return new Meta(World.with(peers, server), newSize, informed, rescue, rescued, leader);
@@ -50,15 +50,14 @@ public record Meta(
     }
 
     Meta withLoweredQuorums(SortedMap<ServerName, Integer> quorums) {
-        return new Meta(peers, size, informed, quorums, true, leader);
+        return new Meta(peers, size, informed, quorums, /* rescued= */ true, leader);
     }
 
-    /** The group with its natural quorum. */
     Meta withNaturalQuorum() {
         return new Meta(peers, size, informed, new TreeMap<>(), rescued, leader);
     }
 
-    /** The group without a member. A rescue ends when the natural quorum is no higher (2.15.1: after the removals). */
+    /** Removes a peer. A rescue ends as soon as the natural quorum is no higher than the lowered one (2.15.1). */
     Meta withoutPeer(ServerName server) {
         int newSize = peers.contains(server) ? size - 1 : size;
         var lowered = new TreeMap<>(rescue);

@@ -9,13 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server of the model. Its name is its identity in every group: a blank server with the name of a dead one is the same
- * peer to the others, on every version.
+ * A server in a {@link World}. Its name is its identity in every Raft group: on every version, an empty server under
+ * the name of a dead one is the same peer to the others.
  *
- * @param site the site in which it runs; a stand-in runs elsewhere than its original
- * @param tags the tags in lower case
- * @param processId id of its process; every start gives it another
- * @param configLoadTime when it read its configuration last; empty if it was not asked
+ * @param site the site in which it runs; a stand-in runs in another site than its original
+ * @param tags the tags, in lower case
+ * @param processId changes with every start
+ * @param configLoadTime when it last loaded its configuration; empty if unknown
  */
 public record Node(
         ServerName name,
@@ -30,7 +30,7 @@ public record Node(
         tags = tags.stream().map(Tag::fold).toList();
     }
 
-    /** A server whose process is the one that ran in the beginning. */
+    /** Creates a server that has not restarted since the start of the plan. */
     public Node(
             ServerName name,
             @Nullable SiteName site,
@@ -41,13 +41,13 @@ public record Node(
         this(name, site, version, tags, role, state, "N" + name, "");
     }
 
-    /** The state of its process. */
+    /** The state of the server's process. */
     public enum State {
         UP,
         DOWN,
-        /** It runs without JetStream, as the topology declares. */
+        /** Running without JetStream, as the topology declares. */
         PLAIN,
-        /** It runs, and its JetStream was switched off by its removal from the meta group: it votes in nothing. */
+        /** Running, but its removal from the meta group has disabled JetStream, so it votes in no group. */
         DISABLED
     }
 
@@ -63,13 +63,11 @@ public record Node(
         return new Node(name, site, newVersion, tags, role, state, processId, configLoadTime);
     }
 
-    /** The server after a start: another process with an id of its own. */
     Node afterStart() {
         State newState = state == State.PLAIN ? State.PLAIN : State.UP;
         return new Node(name, site, version, tags, role, newState, "N" + name + "-2", "at its start");
     }
 
-    /** The server after it read its configuration again. */
     Node afterReload() {
         return new Node(name, site, version, tags, role, state, processId, "at a reload");
     }

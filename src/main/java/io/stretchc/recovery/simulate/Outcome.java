@@ -1,11 +1,11 @@
 package io.stretchc.recovery.simulate;
 
-/** The result of an action. */
+/** The result of applying an action to a {@link World}. */
 public sealed interface Outcome {
-    /** The world after the action. */
+    /** Returns the world after the action. */
     World world();
 
-    /** The reason why the action did not have its intended effect; empty if it had. */
+    /** Returns why the action did not have its intended effect; empty if it had. */
     default String reason() {
         return "";
     }
@@ -18,12 +18,12 @@ public sealed interface Outcome {
     /** The action had its intended effect. */
     record Done(World world) implements Outcome {}
 
-    /** The result held already; nothing changed. */
+    /** The intended state held already; nothing changed. */
     record AlreadyDone(World world) implements Outcome {}
 
     /** The server refuses; nothing changed. */
     record Refused(World world, String reason) implements Outcome {}
 
-    /** No answer ever comes, and waiting does not help; something may have changed. */
+    /** The request is never answered, and waiting does not help. The world may have changed. */
     record Stuck(World world, String reason) implements Outcome {}
 }

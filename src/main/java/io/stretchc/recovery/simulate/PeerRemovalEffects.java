@@ -8,9 +8,12 @@ import io.stretchc.recovery.simulate.StreamGroup.Change;
 import io.stretchc.recovery.simulate.StreamGroup.Copy;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** The effect of {@code SERVER.REMOVE} on the meta group and, depending on the version, on streams with a copy on the server. */
+/**
+ * The effect of {@code SERVER.REMOVE} on the meta group and, by version, on the streams that have the server as a peer.
+ */
 record PeerRemovalEffects(World world) {
     Outcome remove(ServerName server) {
         if (!world.meta().peers().contains(server) && world.removed().contains(server)) {
@@ -33,39 +36,45 @@ record PeerRemovalEffects(World world) {
     }
 
     /**
-     * What becomes of a stream with a copy on the server. Without quorum, it may never accept another update (400/10124, 2.10.27), so a plan must not count on it. With no copy left, it gets empty members in place of the removed ones, as far as others match; with most of its members it elects a leader and accepts writes (2.9.10, 2.10.27). If no server matches, it stays as it is.
+     * Returns a stream after the removal of one of its peers. Without a quorum, it may never accept another update
+     * (400/10124, 2.10.27), so a plan must not count on one. With no replica left, it gets empty peers in place of the
+     * removed ones, as far as servers match; with a quorum of those, it elects a leader and accepts writes (2.9.10,
+     * 2.10.27). If no server matches, it stays as it is.
      */
     private StreamGroup streamAfterRemoval(World after, StreamGroup stream, ServerName removed) {
         if (world.generation() == Generation.RESCUE) {
             return dropPeerAndRefill(after, stream, removed);
         }
         if (stream.elects(world.here())) {
-            return replacePeer(after, stream, removed, world.generation() != Generation.EVERY_VOTE);
+            // Without a matching server, up to 2.11 keep the removed peer listed (2.11.17). 2.12.15 drops it, and
+            // then refuses every update with 400/10124.
+            StreamGroup unreplaced =
+                    world.generation() == Generation.EVERY_VOTE ? stream : stream.withoutPeer(removed, Change.STUCK);
+            return replacePeer(after, stream, removed).orElse(unreplaced);
         }
-        return stream.replicasWithData(world.here()).isEmpty()
-                ? replacePeer(after, stream, removed, false)
-                : stream.withPeers(stream.copies(), null, Change.STUCK);
+        if (stream.replicasWithData(world.here()).isEmpty()) {
+            return replacePeer(after, stream, removed).orElse(stream);
+        }
+        return stream.withPeers(stream.copies(), null, Change.STUCK);
     }
 
-    /**
-     * A matching server takes the place. If there is none, up to 2.11 the removed server stays listed (2.11.17: {@code [emea_3, us_3 !cur]}); 2.12.15 drops it, and then refuses every update with 400/10124.
-     */
-    private static StreamGroup replacePeer(World after, StreamGroup stream, ServerName removed, boolean drops) {
+    /** Gives the place of the removed peer to a matching server; empty if one is needed and none matches. */
+    private static Optional<StreamGroup> replacePeer(World after, StreamGroup stream, ServerName removed) {
         StreamGroup remaining = stream.withoutPeer(removed, stream.change());
         Set<ServerName> members = remaining.copies().keySet();
         if (members.size() >= stream.replicas()) {
-            return remaining;
+            return Optional.of(remaining);
         }
         boolean isMoving = stream.change() == Change.FILLING;
         return after.choosePeers(members, stream.tags(), members.size() + 1).stream()
                 .filter(s -> !members.contains(s))
                 .min(Comparator.naturalOrder())
-                .map(s -> remaining.withAddedPeers(List.of(s), isMoving ? Change.FILLING : Change.REPLACING))
-                .orElse(drops ? stream.withoutPeer(removed, Change.STUCK) : stream);
+                .map(s -> remaining.withAddedPeers(List.of(s), isMoving ? Change.FILLING : Change.REPLACING));
     }
 
     /**
-     * 2.15.1 drops the peer at once, adds matching servers, and finishes an update that was blocked by the peer. A stream whose last member is removed is refilled as well, empty.
+     * 2.15.1 drops the peer at once, adds matching servers, and finishes an update that the peer had blocked. A stream
+     * whose last peer is removed is refilled too, and is then empty.
      */
     private static StreamGroup dropPeerAndRefill(World after, StreamGroup stream, ServerName removed) {
         StreamGroup remaining = stream.withoutPeer(removed, stream.change());

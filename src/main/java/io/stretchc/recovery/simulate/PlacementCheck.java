@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Checks the laws about tags, and about streams that get other servers while no site is lost. */
+/** Checks the safety rules about tags, and that no stream gets worse while no site is lost. */
 final class PlacementCheck extends SafetyCheck {
     PlacementCheck(SimulationTrace trace) {
         super(trace);
@@ -31,7 +31,10 @@ final class PlacementCheck extends SafetyCheck {
         }
     }
 
-    /** A change of the topology may give a server another unique tag, and move its streams later. */
+    /**
+     * A change of the topology may give a server another unique tag and move its streams later, so it is judged by the
+     * end state.
+     */
     private void checkRetagging(ServerName server) {
         boolean isTopologyChange = trace.expected().retagged().contains(server);
         World judged = isTopologyChange ? trace.end() : after();
@@ -76,7 +79,7 @@ final class PlacementCheck extends SafetyCheck {
         }
     }
 
-    /** The number of members that have the unique tag of another member. */
+    /** Returns the number of peers whose unique tag another peer has too. */
     private int countDuplicateUniqueTags(World world, StreamGroup stream) {
         List<String> values =
                 peerNodes(world, stream).flatMap(n -> uniqueTagOf(n).stream()).toList();
@@ -98,12 +101,14 @@ final class PlacementCheck extends SafetyCheck {
         }
     }
 
-    /** A stream keeps its copies, unless the target has fewer, and its sites, unless the loss report says otherwise. */
+    /**
+     * A stream keeps its replicas unless fewer are declared, and its number of sites unless the loss report names it.
+     */
     private void checkRedundancyIsKept(StreamGroup start) {
         World end = trace.end();
         StreamGroup current = end.streams().get(start.id());
         ExpectedEndState.StreamGoal goal = trace.expected().streams().get(start.id());
-        // a stream with more members than replicas has too many, and gives the rest up when it moves
+        // A stream in the middle of a move has surplus peers, which it may give up.
         int wanted = goal == null ? start.replicas() : Math.min(start.replicas(), goal.replicas());
         long requiredReplicas =
                 Math.min(wanted, start.replicasWithData(trace.start().here()).size());

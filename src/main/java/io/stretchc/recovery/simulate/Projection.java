@@ -13,17 +13,16 @@ import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The snapshot that {@code observe} would take of a world: the inverse of {@link World#of}. It shows what conditions ask
- * for. What a world does not have, such as subjects and numbers of bytes, is empty.
+ * Projects a world to the snapshot that {@code observe} would take of it, so that the conditions of steps can be
+ * evaluated. This is the inverse of {@link World#of}. What a world does not model, such as subjects and sizes, is
+ * empty.
  */
 public final class Projection {
     private static final String DOMAIN = "hub";
@@ -31,46 +30,35 @@ public final class Projection {
 
     private final World world;
     private final SortedSet<ServerName> reachable;
-    private final Map<ServerName, String> peerIds;
+
     private final DeadPeerStatus deadPeerStatus;
 
-    /** What the meta leader knows of members that do not answer. */
-    private enum DeadPeerStatus {
-        /** It counts them as current, right after a kill. */
+    /** How the meta leader reports a peer that was killed. */
+    enum DeadPeerStatus {
+        /** The peer still counts as current, as it does right after the kill. */
         STILL_CURRENT,
-        /** They are no longer current. */
+        /** The peer is no longer current, but not yet offline. */
         NOT_CURRENT,
-        /** They are offline, 150 s to 240 s after a kill. */
+        /** The peer is offline, as it is from 150 s to 240 s after the kill. */
         OFFLINE
     }
 
-    private Projection(World world, Map<ServerName, String> peerIds, DeadPeerStatus deadPeerStatus) {
+    private Projection(World world, DeadPeerStatus deadPeerStatus) {
         this.world = world;
         this.reachable = world.here();
-        this.peerIds = peerIds;
+
         this.deadPeerStatus = deadPeerStatus;
     }
 
-    /** The snapshot of a world whose servers report this name of their cluster. */
+    /** Returns the snapshot of a world whose servers report the given cluster name. */
     public static ClusterSnapshot of(World world, String cluster) {
-        return new Projection(world, new HashMap<>(), DeadPeerStatus.NOT_CURRENT).snapshot(cluster, id -> true);
+        return new Projection(world, DeadPeerStatus.NOT_CURRENT).snapshot(cluster, id -> true);
     }
 
-    /**
-     * The snapshot of a world, with those streams only that the conditions depend on.
-     *
-     * @param peerIds the peer ids that are known; it grows
-     * @param late whether the meta leader still counts members as current that do not answer, as it does for 150 s to
-     * 240 s after a kill
-     */
-    static ClusterSnapshot of(World world, List<Condition> conditions, Map<ServerName, String> peerIds, boolean late) {
-        return new Projection(world, peerIds, late ? DeadPeerStatus.STILL_CURRENT : DeadPeerStatus.OFFLINE)
-                .snapshot("cluster", id -> conditions.stream().anyMatch(c -> c.concerns(id)));
-    }
-
-    /** A hash, which is worth keeping when many snapshots are taken. */
-    private String peerIdOf(ServerName name) {
-        return peerIds.computeIfAbsent(name, ServerName::peerId);
+    /** Returns the snapshot of a world, with only the streams that the conditions depend on. */
+    static ClusterSnapshot of(World world, List<Condition> conditions, DeadPeerStatus deadPeerStatus) {
+        return new Projection(world, deadPeerStatus)
+                .snapshot("cluster", id -> conditions.stream().anyMatch(condition -> condition.concerns(id)));
     }
 
     private ClusterSnapshot snapshot(String cluster, Predicate<StreamId> isIncluded) {
@@ -95,7 +83,7 @@ public final class Projection {
         boolean enabled = node.state() == Node.State.UP;
         return new ServerState(
                 node.name(),
-                peerIdOf(node.name()),
+                node.name().peerId(),
                 node.version(),
                 cluster,
                 DOMAIN,
@@ -119,7 +107,7 @@ public final class Projection {
         return new ServerState.MetaView(meta.leader(), meta.size(), lowered == null ? 0 : lowered, lowered != null);
     }
 
-    /** Without a leader, only servers of 2.15 and later report the members. */
+    /** Without a leader, only servers of 2.15 and later report the peers of the meta group. */
     private MetaGroup toMetaGroup() {
         Meta meta = world.meta();
         ServerName leader = meta.leader();
@@ -141,7 +129,7 @@ public final class Projection {
         return stream.copies().keySet().stream().anyMatch(c -> reachable.contains(c));
     }
 
-    /** Of a stream without a copy on a server that answers, the meta leader knows nothing but the name. */
+    /** The meta leader knows only the name of a stream that has no replica on a reachable server. */
     private static StreamState toNameOnlyState(StreamGroup stream) {
         return new StreamState(
                 stream.id().account(),
@@ -152,7 +140,7 @@ public final class Projection {
                 new StreamState.Now(null, List.of()));
     }
 
-    /** A member is current when it answers and holds as much as the others that do, under a leader. */
+    /** A peer is current if the stream has a leader, and the peer is reachable and as full as any reachable one. */
     private StreamState toStreamState(StreamGroup stream) {
         Copy fullest = stream.copies().entrySet().stream()
                 .filter(e -> reachable.contains(e.getKey()))
@@ -163,7 +151,8 @@ public final class Projection {
         var copies = new ArrayList<StreamState.Copy>();
         stream.copies().forEach((server, replica) -> {
             boolean isReachable = reachable.contains(server);
-            members.add(toMember(server, stream.leader() != null && isReachable && replica.equals(fullest), false));
+            members.add(toMember(
+                    server, stream.leader() != null && isReachable && replica.equals(fullest), /* offline= */ false));
             if (isReachable) {
                 long last = Math.max(0, replica.last());
                 copies.add(new StreamState.Copy(server, last, 0, last == 0 ? 0 : 1, last));
@@ -179,10 +168,10 @@ public final class Projection {
                         world.meta().leader() == null ? null : true, stream.leader(), copies, null, List.of()));
     }
 
-    /** A world calls a peer whose name nobody knows by its id. */
+    /** A world names a peer whose server name is unknown after its id; a snapshot has the id alone. */
     private Member toMember(ServerName name, boolean current, boolean offline) {
         var now = new Member.Now(current, offline, 0, Duration.ZERO);
         Matcher unnamed = UNNAMED.matcher(name.text());
-        return unnamed.matches() ? new Member(null, unnamed.group(1), now) : new Member(name, peerIdOf(name), now);
+        return unnamed.matches() ? new Member(null, unnamed.group(1), now) : new Member(name, name.peerId(), now);
     }
 }

@@ -4,10 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The result of checking every prefix of a plan.
+ * The result of simulating a plan.
  *
- * @param violations the violations, sorted by step; an empty list is the proof
- * @param prefixes the number of prefixes that were checked
+ * @param violations the violations of safety rules, sorted by step; empty if the plan is safe
+ * @param prefixes the number of prefixes of the plan that were checked, including the empty one
  */
 public record Proof(List<Violation> violations, int prefixes) {
     public Proof {
@@ -19,7 +19,7 @@ public record Proof(List<Violation> violations, int prefixes) {
                 .toList();
     }
 
-    /** Returns whether the plan breaks no law. */
+    /** Returns whether the plan violates no safety rule. */
     public boolean holds() {
         return violations.isEmpty();
     }

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Checks the laws about copies of streams: which servers may be removed or stopped, and which messages must never be lost. */
+/**
+ * Checks the safety rules about replicas: which servers may be removed, stopped or restarted, and that no surviving
+ * message is lost.
+ */
 final class ReplicaSafetyCheck extends SafetyCheck {
     ReplicaSafetyCheck(SimulationTrace trace) {
         super(trace);
@@ -64,12 +67,11 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         }
     }
 
-    /** A stream of one or two replicas is away for some seconds in any case. */
+    /** Streams with fewer than three peers are exempt, because they pause during any restart. */
     private void checkQuorumDuringRestart(ServerName server, World world) {
         SortedSet<ServerName> others = new TreeSet<>(world.here());
         others.remove(server);
-        boolean isOnlyPeer =
-                world.meta().size() == 1; // nobody else can lead, and it is away for some seconds in any case
+        boolean isOnlyPeer = world.meta().size() == 1; // a single server pauses during any restart
         if (!isOnlyPeer && world.meta().leader() != null && !world.elects(others)) {
             report(SafetyRule.RESTART, "without " + server + " the meta group has no quorum, while it is restarted");
         }
@@ -100,6 +102,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                                 + other.version() + ", and these two must not run side by side"));
     }
 
+    /** A replica may be given up only if a quorum of others has its messages, or the loss report names the stream. */
     private void checkEviction(StreamGroup stream, ServerName server, World world) {
         Copy replica = stream.copies().get(server);
         if (replica == null || replica.isEmpty() || trace.reportsLossOf(stream)) {
@@ -122,7 +125,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         }
     }
 
-    /** A stream that the plan creates anew must not come back by itself before. */
+    /** A stream that the plan recreates must not come back empty by itself before that step. */
     private void checkStreamDoesNotReturnEmpty(StreamGroup before, ServerName server) {
         World after = after();
         StreamGroup streamAfter = after.streams().get(before.id());
@@ -184,7 +187,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         }
     }
 
-    /** Returns whether a copy with messages exists on a server that does not answer and was not given up. */
+    /** Returns whether an unreachable server that was not attested lost has a replica with messages. */
     private static boolean hasUnreachableDataHolder(StreamGroup stream, World world) {
         return stream.copies().entrySet().stream()
                 .filter(e -> !e.getValue().isEmpty() && !world.here().contains(e.getKey()))

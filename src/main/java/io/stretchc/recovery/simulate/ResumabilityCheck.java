@@ -11,7 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that an interruption after any step, followed by the whole plan again, leads to the same end as the plan without an interruption. A step that was done before and is refused now is skipped, since the journal has it; except for the last step done, which may be missing in the journal. Leaders are not compared: elections are random on every version.
+ * Checks that a plan that is interrupted after any step, and applied again from the start, ends in the same state. A
+ * repeated step may fail if the journal has it as done, since {@code apply} then skips it. The last completed step must
+ * not fail, because it may be missing from the journal.
  */
 final class ResumabilityCheck extends SafetyCheck {
     ResumabilityCheck(SimulationTrace trace) {
@@ -57,7 +59,7 @@ final class ResumabilityCheck extends SafetyCheck {
         }
     }
 
-    /** Which servers with the tags of a stream hold it is up to the meta leader: here it is always the first. */
+    /** The meta leader chooses freely among matching servers, so every stream is put on the first ones to compare. */
     private static World withCanonicalPlacement(World world) {
         return world.mapStreams(s -> {
             var copies = new TreeMap<>(s.copies());
@@ -77,12 +79,12 @@ final class ResumabilityCheck extends SafetyCheck {
         });
     }
 
-    /** Who leads, and which member was restarted since a removal, may differ. */
+    /** Drops what may differ between two runs: the leaders, which are random, and the peers that have restarted. */
     private static World withoutLeaders(World world) {
         Meta meta = world.meta();
         var running = new TreeSet<>(meta.informed());
         running.retainAll(world.here());
-        return world.with(new Meta(meta.peers(), meta.size(), running, meta.rescue(), false, null))
+        return world.with(new Meta(meta.peers(), meta.size(), running, meta.rescue(), /* rescued= */ false, null))
                 .mapStreams(s -> s.withLeader(null))
                 .clearRestartedMembers();
     }

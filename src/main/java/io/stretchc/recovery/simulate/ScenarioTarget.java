@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Says for each scenario what the cluster is when its plan is done. */
+/** Derives the {@link ExpectedEndState} of each scenario. */
 public final class ScenarioTarget implements Scenario.Visitor<ExpectedEndState> {
     private static final Set<Role> ANY_STANDBY = Set.of(Role.values());
     private static final Set<Role> NO_STANDBY = Set.of();
@@ -37,16 +37,40 @@ public final class ScenarioTarget implements Scenario.Visitor<ExpectedEndState> 
     }
 
     /**
-     * Makes the target of a scenario.
+     * Returns the expected end state of a scenario.
      *
-     * @param start the cluster before the plan; what holds in the end is the same for the cluster after it
+     * @param start the cluster before the plan; the cluster after it gives the same invariants
      */
     public static ExpectedEndState of(World start, Scenario scenario) {
         return scenario.accept(new ScenarioTarget(start, scenario));
     }
 
-    private ExpectedEndState target(boolean calm, Set<Role> reserves, FullyReplicated whole, Expectation holds) {
-        return new ExpectedEndState(scenario, calm, servers, reserves, retagged, streams, whole, holds);
+    /** Builds the end state of a scenario in which streams may be degraded on the way, as in a recovery. */
+    private ExpectedEndState endState(
+            Set<Role> allowedStandbys, FullyReplicated fullyReplicated, Expectation invariants) {
+        return new ExpectedEndState(
+                scenario,
+                /* forbidsDegradation= */ false,
+                servers,
+                allowedStandbys,
+                retagged,
+                streams,
+                fullyReplicated,
+                invariants);
+    }
+
+    /** Builds the end state of a scenario in which no stream may get worse at any step. */
+    private ExpectedEndState endStateWithoutDegradation(
+            Set<Role> allowedStandbys, FullyReplicated fullyReplicated, Expectation invariants) {
+        return new ExpectedEndState(
+                scenario,
+                /* forbidsDegradation= */ true,
+                servers,
+                allowedStandbys,
+                retagged,
+                streams,
+                fullyReplicated,
+                invariants);
     }
 
     @Override
@@ -55,8 +79,7 @@ public final class ScenarioTarget implements Scenario.Visitor<ExpectedEndState> 
         expectUnreachableRemoved(recover.site());
         boolean hasStandIns = start.nodes().values().stream()
                 .anyMatch(n -> n.role() == Role.STAND_IN && start.here().contains(n.name()));
-        return target(
-                false,
+        return endState(
                 Set.of(Role.STAND_IN),
                 FullyReplicated.ALL,
                 hasStandIns ? Expectation.SITE_STOOD_IN_FOR : Expectation.SITE_REMOVED);
@@ -64,7 +87,7 @@ public final class ScenarioTarget implements Scenario.Visitor<ExpectedEndState> 
 
     @Override
     public ExpectedEndState bridge(Scenario.Bridge bridge) {
-        return expectPeers(ServerGoal.STAYS).target(false, ANY_STANDBY, FullyReplicated.CHANGED, Expectation.SITE_AWAY);
+        return expectPeers(ServerGoal.STAYS).endState(ANY_STANDBY, FullyReplicated.CHANGED, Expectation.SITE_AWAY);
     }
 
     @Override
@@ -74,62 +97,63 @@ public final class ScenarioTarget implements Scenario.Visitor<ExpectedEndState> 
         if (restore.sameNames()) {
             expectRunning(start.of(restore.site()));
         }
-        return target(false, NO_STANDBY, FullyReplicated.ALL, Expectation.HOME);
+        return endState(NO_STANDBY, FullyReplicated.ALL, Expectation.HOME);
     }
 
     @Override
     public ExpectedEndState bringBack(Scenario.Return back) {
-        return expectPeers(ServerGoal.RUNS)
-                .target(false, NO_STANDBY, FullyReplicated.ALL, Expectation.STREAMS_ANYWHERE);
+        return expectPeers(ServerGoal.RUNS).endState(NO_STANDBY, FullyReplicated.ALL, Expectation.STREAMS_ANYWHERE);
     }
 
     @Override
     public ExpectedEndState readmit(Scenario.Readmit readmit) {
         expectPeers(ServerGoal.STAYS);
         expectRunning(readmit.servers());
-        return target(false, ANY_STANDBY, FullyReplicated.PLACEABLE, Expectation.HOME);
+        return endState(ANY_STANDBY, FullyReplicated.PLACEABLE, Expectation.HOME);
     }
 
     @Override
     public ExpectedEndState replace(Scenario.Replace replace) {
         expectPeers(ServerGoal.STAYS);
         servers.put(replace.server(), ServerGoal.GONE);
-        return target(true, NO_STANDBY, FullyReplicated.CHANGED, relaxedIfServersAreDown(Expectation.LEADERS_ANYWHERE));
+        return endStateWithoutDegradation(
+                NO_STANDBY, FullyReplicated.CHANGED, relaxedIfServersAreDown(Expectation.LEADERS_ANYWHERE));
     }
 
     @Override
     public ExpectedEndState purge(Scenario.Purge purge) {
         expectPeers(ServerGoal.RUNS);
         expectRemoved(n -> !isDeclared(n));
-        return target(false, NO_STANDBY, FullyReplicated.PLACEABLE, Expectation.HOME);
+        return endState(NO_STANDBY, FullyReplicated.PLACEABLE, Expectation.HOME);
     }
 
     @Override
     public ExpectedEndState fallback(Scenario.Fallback fallback) {
         expectPeers(ServerGoal.STAYS);
         if (!fallback.undo()) {
-            return target(true, NO_STANDBY, FullyReplicated.CHANGED, Expectation.FALLEN_BACK);
+            return endStateWithoutDegradation(NO_STANDBY, FullyReplicated.CHANGED, Expectation.FALLEN_BACK);
         }
         retagged.addAll(start.declared().servers());
-        return target(true, NO_STANDBY, FullyReplicated.CHANGED, relaxedIfServersAreDown(Expectation.LEADERS_ANYWHERE));
+        return endStateWithoutDegradation(
+                NO_STANDBY, FullyReplicated.CHANGED, relaxedIfServersAreDown(Expectation.LEADERS_ANYWHERE));
     }
 
     @Override
     public ExpectedEndState home(Scenario.Home home) {
         expectPeers(ServerGoal.STAYS);
         retagged.addAll(start.declared().servers());
-        return target(true, NO_STANDBY, FullyReplicated.CHANGED, relaxedIfServersAreDown(Expectation.HOME));
+        return endStateWithoutDegradation(
+                NO_STANDBY, FullyReplicated.CHANGED, relaxedIfServersAreDown(Expectation.HOME));
     }
 
     @Override
     public ExpectedEndState refill(Scenario.Refill refill) {
-        return expectPeers(ServerGoal.RUNS).target(false, NO_STANDBY, FullyReplicated.ALL, Expectation.HOME);
+        return expectPeers(ServerGoal.RUNS).endState(NO_STANDBY, FullyReplicated.ALL, Expectation.HOME);
     }
 
     @Override
     public ExpectedEndState upgrade(Scenario.Upgrade upgrade) {
-        return expectPeers(ServerGoal.RUNS)
-                .target(false, Set.of(Role.ARBITER), FullyReplicated.ALL, Expectation.UPGRADED);
+        return expectPeers(ServerGoal.RUNS).endState(Set.of(Role.ARBITER), FullyReplicated.ALL, Expectation.UPGRADED);
     }
 
     @Override
@@ -148,29 +172,32 @@ public final class ScenarioTarget implements Scenario.Visitor<ExpectedEndState> 
                             StreamId.of(s), new ExpectedEndState.StreamGoal(topology.tags(s), s.replicas())));
         }
         return converge.partial()
-                ? target(true, ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING)
-                : target(true, NO_STANDBY, FullyReplicated.ALL, Expectation.HOME);
+                ? endStateWithoutDegradation(ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING)
+                : endStateWithoutDegradation(NO_STANDBY, FullyReplicated.ALL, Expectation.HOME);
     }
 
     @Override
     public ExpectedEndState evacuate(Scenario.Evacuate evacuate) {
-        return expectPeers(ServerGoal.RUNS).target(true, ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING);
+        return expectPeers(ServerGoal.RUNS)
+                .endStateWithoutDegradation(ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING);
     }
 
     /**
-     * The members of the meta group, except for arbiters and stand-ins.
+     * Sets the goal of each peer of the meta group, except for arbiters and stand-ins. An unreachable peer that is not
+     * declared stays: it belongs to a connected cluster, or leaves in a later plan.
      *
-     * @param unreachableGoal what becomes of those that do not answer; who is not declared belongs to another cluster, or leaves later
+     * @param unreachableGoal the goal of declared peers that are unreachable
      */
     private ScenarioTarget expectPeers(ServerGoal unreachableGoal) {
+        Set<ServerName> reachable = start.here();
         for (ServerName peer : start.meta().peers()) {
-            if (!isVoteOnly(start.nodes().get(peer))) {
-                boolean here = start.here().contains(peer);
-                servers.put(
-                        peer,
-                        here
-                                ? ServerGoal.RUNS
-                                : start.declared().servers().contains(peer) ? unreachableGoal : ServerGoal.STAYS);
+            if (isVoteOnly(start.nodes().get(peer))) {
+                continue;
+            }
+            if (reachable.contains(peer)) {
+                servers.put(peer, ServerGoal.RUNS);
+            } else {
+                servers.put(peer, start.declared().servers().contains(peer) ? unreachableGoal : ServerGoal.STAYS);
             }
         }
         return this;

@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plan carried out in the model, once, without interruption.
+ * The worlds that a plan passes through when it is applied once, without interruption.
  *
  * @param actions the actions of the steps
- * @param worlds the worlds before the first step, and after each step that was carried out
- * @param failure the step that was refused or never answered; null if all were carried out
+ * @param worlds the world before the first step, and after each completed step
+ * @param failure the violation of the step that was refused or never answered; null if all steps completed
  */
 record SimulationTrace(
         ExpectedEndState expected,
@@ -51,12 +51,11 @@ record SimulationTrace(
         return worlds.get(step);
     }
 
-    /** The number of steps that were carried out. */
     int completedSteps() {
         return worlds.size() - 1;
     }
 
-    /** The number of steps that were tried, including one that failed. */
+    /** Returns the number of completed steps, plus the one that failed. */
     int attemptedSteps() {
         return failure == null ? completedSteps() : completedSteps() + 1;
     }
@@ -65,13 +64,13 @@ record SimulationTrace(
         return worlds.get(completedSteps());
     }
 
-    /** Returns whether the loss report says that copies of the stream are given up. */
+    /** Returns whether the loss report says that replicas of the stream are given up. */
     boolean reportsLossOf(StreamGroup stream) {
         LossEntry entry = losses.get(stream.id());
         return entry != null && !entry.fate().weaker();
     }
 
-    /** The site that was lost; null when none was, or when it comes back. */
+    /** Returns the site that is unreachable throughout the plan; null if there is none. */
     @Nullable
     SiteName lostSite() {
         return expected.lostSite();

@@ -8,34 +8,51 @@ import io.stretchc.recovery.steps.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Carries plans out in the model, and proves that none of their steps breaks a law. */
+/**
+ * Applies a plan to a model of the cluster, and proves that none of its steps violates a {@link SafetyRule}.
+ *
+ * <ol>
+ *   <li>Derive the {@link ExpectedEndState} from the scenario. The planner never reads it, so the two check each other.
+ *   <li>Keep one stream of each equivalence class, and split these into batches ({@link StreamBatch}).
+ *   <li>For each batch, apply the actions in order to an immutable {@link World}, as the running version of nats-server
+ *       would, and record the world after each ({@link SimulationTrace}). An action that is refused or never answered
+ *       violates {@link SafetyRule#WORKS} and ends the trace.
+ *   <li>Run every {@link SafetyCheck} on the trace. Together they cover the order of steps, split-brain, replicas, the
+ *       loss report, the end state, placement, resuming after each step, and the conditions of each step.
+ *   <li>Check on the full plan that leaders move last ({@link LeaderOrderCheck}).
+ *   <li>Return all violations as a {@link Proof}, with their step numbers in the full plan.
+ * </ol>
+ *
+ * <p>{@link PlanVerifier} decides whether a violation is a refusal or a bug. Consumers are not modelled.
+ */
 public final class Simulator {
     private Simulator() {}
 
     /**
      * Checks every prefix of a plan.
      *
-     * @param start the world that the plan was made for
-     * @return all laws that are broken, with the step and a counterexample; of streams that are alike, one is named. Steps after one that fails are not checked
+     * @param start the world that the plan was created for
+     * @return every violation, with its step and a counterexample. Of equivalent streams, only one is named. Steps after
+     *     a failed one are not checked
      */
     public static Proof prove(World start, Plan plan) {
-        // messages that new limits delete are no lost replicas, and excuse none
+        // Messages that a lowered limit deletes are not lost replicas, and do not excuse giving one up.
         List<LossEntry> losses =
                 plan.losses().stream().filter(loss -> loss.deleted() == null).toList();
         return prove(start, plan.steps(), losses, plan.scenario());
     }
 
     static Proof prove(World start, List<Step> plan, List<LossEntry> losses, Scenario scenario) {
-        var violations = new ArrayList<Violation>();
         ExpectedEndState expected = ScenarioTarget.of(start, scenario);
-        // those that are no members were removed: the plan must not rely on the removal being forgotten
+        // Servers that are to become peers again were removed. The plan must not rely on that being forgotten.
         List<ServerName> expectedPeers = expected.servers().keySet().stream()
-                .filter(s -> expected.servers().get(s) == ExpectedEndState.ServerGoal.RUNS)
+                .filter(server -> expected.servers().get(server) == ExpectedEndState.ServerGoal.RUNS)
                 .toList();
+        var violations = new ArrayList<Violation>();
         for (StreamBatch batch : StreamBatch.partition(start.withRemovalsRemembered(expectedPeers), plan, losses)) {
             SimulationTrace trace = SimulationTrace.simulate(batch.start(), batch.steps(), batch.losses(), expected);
             for (Violation violation : findViolations(trace)) {
-                violations.add(violation.atStep(step(violation.step(), batch, plan)));
+                violations.add(violation.atStep(batch.indexInPlan(violation.step(), plan)));
             }
             LeaderOrderCheck.check(trace, batch, plan).ifPresent(violations::add);
         }
@@ -60,9 +77,5 @@ public final class Simulator {
             violations.addAll(check.violations);
         }
         return violations;
-    }
-
-    private static int step(int step, StreamBatch batch, List<Step> plan) {
-        return step < batch.indices().size() ? batch.indices().get(step) : plan.size();
     }
 }

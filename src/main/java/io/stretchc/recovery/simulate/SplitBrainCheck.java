@@ -9,7 +9,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Checks that there are never two disjoint sets of servers that could both elect a leader of the same group. A site that does not answer counts as alive, with the members that it last knew, until a person attests that it is gone: in tests with a live partition (2.10.27, 2.15.1) it kept its leaders and went on acknowledging. A way back is responsible for what it does, not for what it finds, and so is a recovery that goes on: a rescue that is still active was attested when it was made.
+ * Checks that two disjoint sets of servers can never both elect a leader of the same group.
+ *
+ * <p>An unreachable site counts as alive, with the peers that it last knew, until the operator attests that it is down:
+ * in a live partition, it kept its leaders and went on acknowledging (2.10.27, 2.15.1).
+ *
+ * <p>A failback is not blamed for a risk that exists at its start. Nor is a recovery that continues under an active
+ * rescue, which was attested when it was requested.
  */
 final class SplitBrainCheck extends SafetyCheck {
     SplitBrainCheck(SimulationTrace trace) {
@@ -20,7 +26,7 @@ final class SplitBrainCheck extends SafetyCheck {
     void check() {
         if (trace.lostSite() == null || !trace.start().meta().rescue().isEmpty()) {
             checkWorld(trace.start());
-            violations.clear();
+            violations.clear(); // each subject is reported once, so these stay unreported
         }
         checkWorld(trace.start());
         for (; step < trace.completedSteps(); step++) {
@@ -40,7 +46,7 @@ final class SplitBrainCheck extends SafetyCheck {
         if (partitioned.isEmpty()) {
             return;
         }
-        var members = new TreeSet<>(partitioned); // a removed server knows only the larger group of before
+        var members = new TreeSet<>(partitioned); // a removed server still knows the former, larger group
         members.retainAll(trace.start().meta().peers());
         if (trace.start().elects(members) && world.elects(reachable)) {
             reportOnce(SafetyRule.SPLIT, "meta", describeSplit("the meta group", partitioned, reachable));
@@ -62,7 +68,7 @@ final class SplitBrainCheck extends SafetyCheck {
                 + reachable;
     }
 
-    /** Servers that do not answer and that nobody has attested to be gone. */
+    /** Returns the unreachable servers that the operator has not attested to be down. */
     private SortedSet<ServerName> findPossiblyPartitioned(World world) {
         var partitioned = new TreeSet<ServerName>();
         for (SiteName site : trace.start().cuts()) {
@@ -75,7 +81,7 @@ final class SplitBrainCheck extends SafetyCheck {
         return partitioned;
     }
 
-    /** Returns whether the server itself answers now; a stand-in of the same name runs elsewhere, and is another process. */
+    /** Returns whether the server itself is reachable, and not a stand-in under its name. */
     private static boolean isOriginalReachable(World world, ServerName name) {
         Node node = world.nodes().get(name);
         return node != null && node.role() != Role.STAND_IN && world.here().contains(name);

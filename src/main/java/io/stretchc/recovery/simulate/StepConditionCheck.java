@@ -8,10 +8,10 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.simulate.Projection.DeadPeerStatus;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +21,10 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Laws about the conditions of steps. {@code apply} skips a step if the conditions after it hold already, and waits for
- * the conditions before it and after it, so a wrong condition skips a step or waits in vain.
+ * Checks the preconditions and postconditions of steps. {@code apply} skips a step whose postconditions already hold,
+ * and otherwise waits for both kinds, so a wrong condition skips a step or waits forever.
  */
 final class StepConditionCheck extends SafetyCheck {
-    private final Map<ServerName, String> peerIds = new HashMap<>();
 
     StepConditionCheck(SimulationTrace trace) {
         super(trace);
@@ -52,7 +51,7 @@ final class StepConditionCheck extends SafetyCheck {
         checkEffectIsObservable(step, before, after);
     }
 
-    /** Names the conditions that do not become true after this world, however long one waits, and what that prevents. */
+    /** Reports the conditions that never become true in a world, however long {@code apply} waits. */
     private void reportUnmet(SafetyRule rule, Step step, List<Condition> conditions, World after, String consequence) {
         String prefix = step.action().phrase() + " " + consequence + ", because this never becomes true: ";
         unmet(step, conditions, after.afterElection().settled())
@@ -67,7 +66,7 @@ final class StepConditionCheck extends SafetyCheck {
             }
             return;
         }
-        if (unmet(step, step.after(), before, true).isEmpty()
+        if (unmet(step, step.after(), before, DeadPeerStatus.STILL_CURRENT).isEmpty()
                 && !snapshotOf(before.settled()).equals(snapshotOf(after))) {
             report(SafetyRule.EFFECT, phrase + " would be skipped: the conditions after it already hold before it");
         }
@@ -82,7 +81,7 @@ final class StepConditionCheck extends SafetyCheck {
         }
     }
 
-    /** Worlds in which a step has not had its effect, each with a clause that describes it. */
+    /** Returns worlds in which a step has failed, each under a clause that describes the failure. */
     private Map<String, World> worldsWithoutEffect(Action action, World before, World after) {
         var failure = new LinkedHashMap<String, World>();
         StreamGroup stream = after.stream(action.stream());
@@ -127,7 +126,7 @@ final class StepConditionCheck extends SafetyCheck {
                 after.with(stream.withEmptyStoresOn(stream.copies().keySet())));
     }
 
-    /** A server that could lead instead of the preferred ones. */
+    /** Returns a server that could win the election instead of the preferred ones. */
     private static Optional<ServerName> findOtherLeader(Action action, World world, @Nullable StreamGroup stream) {
         Set<ServerName> members =
                 stream == null ? world.meta().peers() : stream.copies().keySet();
@@ -136,38 +135,39 @@ final class StepConditionCheck extends SafetyCheck {
                 .findFirst();
     }
 
-    /** Returns whether a survivor held messages at the beginning, or the backup has some. */
+    /** Returns whether a survivor held messages of the stream at the start, or its backup has some. */
     private boolean mustHaveMessages(StreamGroup stream, Action action) {
         StreamGroup start = trace.start().stream(stream.id());
-        SortedSet<ServerName> here = trace.start().here();
+        SortedSet<ServerName> reachable = trace.start().here();
         if (action.backup() != null && action.backup().lastSequence() > 0) {
             return true;
         }
         return start != null
                 && !action.is(MAKES_ANEW)
                 && start.copies().entrySet().stream()
-                        .anyMatch(e -> here.contains(e.getKey()) && e.getValue().last() > 0);
+                        .anyMatch(e ->
+                                reachable.contains(e.getKey()) && e.getValue().last() > 0);
     }
 
     private static ClusterSnapshot snapshotOf(World world) {
         return Projection.of(world, "cluster");
     }
 
-    /** A step of the cluster is checked several times, each time with other streams. */
+    /** Ignores the conditions of a cluster-wide step that concern streams of other batches. */
     private List<Condition> unmet(Step step, List<Condition> conditions, World world) {
-        return unmet(step, conditions, world, false);
+        return unmet(step, conditions, world, DeadPeerStatus.OFFLINE);
     }
 
-    private List<Condition> unmet(Step step, List<Condition> conditions, World world, boolean late) {
+    private List<Condition> unmet(Step step, List<Condition> conditions, World world, DeadPeerStatus deadPeerStatus) {
         if (conditions.isEmpty()) {
             return List.of();
         }
-        ClusterSnapshot shown = Projection.of(world, conditions, peerIds, late);
+        ClusterSnapshot snapshot = Projection.of(world, conditions, deadPeerStatus);
         return conditions.stream()
                 .filter(c -> c.stream() == null
                         || step.action().stream() != null
                         || trace.start().streams().containsKey(c.stream()))
-                .filter(c -> !c.holds(shown))
+                .filter(c -> !c.holds(snapshot))
                 .toList();
     }
 }

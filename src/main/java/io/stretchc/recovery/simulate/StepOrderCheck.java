@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the laws about the order of steps. */
+/** Checks the safety rules about the order of steps. */
 final class StepOrderCheck extends SafetyCheck {
-    /** The servers to which the lead of the meta group was moved last. */
+    /** The preferred servers of the last move of the meta leader; empty before the first. */
     private List<ServerName> metaLeaderCandidates = List.of();
 
     StepOrderCheck(SimulationTrace trace) {
@@ -66,7 +66,7 @@ final class StepOrderCheck extends SafetyCheck {
         }
     }
 
-    /** The site that the action would give up, of those that are away. */
+    /** Returns the unreachable site that an action would give up; null if there is none. */
     private static @Nullable SiteName findAbandonedSite(Action action, World world) {
         ServerName leaving = world.nameOf(action.leavesMetaGroup());
         if (leaving != null) {
@@ -84,10 +84,14 @@ final class StepOrderCheck extends SafetyCheck {
                 || (action.is(FORCES_WITHOUT_STREAM_QUORUM) && stream != null && !stream.elects(world.here()));
     }
 
+    /**
+     * Every change of a stream's peers, and every forced meta election, must be confirmed by a wait before the next
+     * change.
+     */
     private void checkOneChangeAtATime() {
         var moving = new TreeSet<StreamId>();
-        var half = new TreeSet<StreamId>(); // changed, current, and with a dead member that goes next
-        boolean electing = false;
+        var awaitingRemoval = new TreeSet<StreamId>(); // caught up, but with a dead peer that is removed next
+        boolean isElectionUnconfirmed = false;
         for (step = 0; step < trace.attemptedSteps(); step++) {
             Action action = action();
             World world = before();
@@ -96,37 +100,38 @@ final class StepOrderCheck extends SafetyCheck {
                 if (action.away() > countUnreachablePeers(id, world)) {
                     reportTooEarly(action, "it skips members that run, or do not exist");
                 } else if (action.away() > 0 && moving.contains(id)) {
-                    half.add(id);
+                    awaitingRemoval.add(id);
                 } else if (action.away() == 0) {
-                    half.remove(id);
+                    awaitingRemoval.remove(id);
                     moving.remove(id);
                 }
             } else if (action.is(CONFIRMS_META_LEADER)) {
-                electing = false;
+                isElectionUnconfirmed = false;
             } else if (id != null && action.leavesStream() != null) {
-                if (!moving.add(id) && !half.remove(id)) {
+                if (!moving.add(id) && !awaitingRemoval.remove(id)) {
                     reportTooEarly(action, "the plan did not wait for its last change");
                 }
             } else if (id != null && action.is(CHANGES_REPLICAS)) {
                 if (!moving.add(id)) {
                     reportTooEarly(action, "the plan did not wait for its last move");
                 }
-                if (electing) {
+                if (isElectionUnconfirmed) {
                     reportTooEarly(action, "the plan did not check that the meta group has a leader");
                 }
             } else if (action.is(CHANGES_MEMBERS)) {
                 var open = new TreeSet<>(moving);
-                open.removeIf(moved -> half.contains(moved) && leavesStreamThroughMetaRemoval(action, moved, world));
+                open.removeIf(moved ->
+                        awaitingRemoval.contains(moved) && leavesStreamThroughMetaRemoval(action, moved, world));
                 if (!open.isEmpty()) {
                     reportTooEarly(action, "the move of " + open.first() + " was not waited for");
                 }
-                if (electing && !action.is(ADDS_VOTES)) {
+                if (isElectionUnconfirmed && !action.is(ADDS_VOTES)) {
                     reportTooEarly(action, "the plan did not check that the meta group has a leader");
                 }
-                electing |= action.is(ADDS_VOTES) && world.meta().leader() == null;
+                isElectionUnconfirmed |= action.is(ADDS_VOTES) && world.meta().leader() == null;
             }
         }
-        if (trace.failure() == null && electing) {
+        if (trace.failure() == null && isElectionUnconfirmed) {
             report(SafetyRule.ONE_CHANGE, "the plan ends without checking that the meta group has a leader");
         }
         if (trace.failure() == null && !moving.isEmpty()) {
@@ -134,7 +139,6 @@ final class StepOrderCheck extends SafetyCheck {
         }
     }
 
-    /** Members of a stream that do not run. */
     private static long countUnreachablePeers(StreamId id, World world) {
         StreamGroup stream = world.streams().get(id);
         return stream == null
@@ -144,7 +148,7 @@ final class StepOrderCheck extends SafetyCheck {
                         .count();
     }
 
-    /** A peer that a stream cannot remove by its id leaves the stream by its removal from the meta group (2.10.27). */
+    /** A peer that a stream cannot remove by id leaves it through its removal from the meta group (2.10.27). */
     private static boolean leavesStreamThroughMetaRemoval(Action action, StreamId id, World world) {
         StreamGroup stream = world.streams().get(id);
         Peer leaving = action.leavesMetaGroup();
@@ -174,7 +178,7 @@ final class StepOrderCheck extends SafetyCheck {
         }
     }
 
-    /** Only members that the target calls gone may be removed, and reserves. */
+    /** Only standby servers may be removed, and peers that the expected end state calls gone. */
     private void checkRemovalIsIntended(Action action, World world) {
         ServerName leaving = world.nameOf(action.leavesMetaGroup());
         Node node = leaving == null ? null : world.nodes().get(leaving);

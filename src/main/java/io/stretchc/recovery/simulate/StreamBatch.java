@@ -1,6 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.simulate.StreamGroup.Copy;
 import io.stretchc.recovery.steps.Action;
@@ -8,134 +7,170 @@ import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups streams that are alike: the same members that hold as much compared with each other, the same placement, the same fate in the loss report, and the same steps between the same steps of the cluster. Streams do not affect each other, so what is proved of one holds for all that are alike, and a plan for 100,000 streams is proved with a few.
+ * The part of a plan that concerns a few streams. Streams do not affect each other, so each batch is proved alone.
  *
- * <p>Those that are left are looked at a few at a time: every step is carried out on every stream beside it, which takes
- * minutes for some thousand streams that all differ.
+ * <p>Only one stream of each equivalence class is simulated. Two streams are equivalent if they have the same placement
+ * and peers, their replicas compare alike, the loss report says the same of them, and they have the same steps between
+ * the same cluster-wide steps. Batches are small because the cost of a simulation grows faster than the square of its
+ * number of streams.
  *
- * @param start the world with some streams, each of another shape
- * @param steps the steps of the cluster and of those streams
- * @param indices the index of each of these steps in the whole plan
- * @param losses the entries of those streams in the loss report
+ * @param start the initial world with only the streams of this batch
+ * @param steps the cluster-wide steps, and the steps of these streams
+ * @param indices the index of each of these steps in the full plan
+ * @param losses the entries of these streams in the loss report
  */
 record StreamBatch(World start, List<Step> steps, List<Integer> indices, List<LossEntry> losses) {
     private static final int MAX_STREAMS = 12;
 
-    /** All shapes of streams in a plan, at least one even if there are no streams. */
+    /**
+     * An action or a condition that concerns a stream.
+     *
+     * @param clusterStepsBefore the number of cluster-wide steps before an action; 0 for a condition
+     */
+    private record PlanElement(
+            int clusterStepsBefore,
+            @Nullable Action action,
+            @Nullable Condition condition) {}
+
+    /** Splits a plan into batches. There is at least one, even without streams. */
     static List<StreamBatch> partition(World start, List<Step> plan, List<LossEntry> losses) {
-        Map<StreamId, List<Object>> told = collectPlanElements(plan);
-        Map<StreamId, LossEntry> entries = new HashMap<>();
-        losses.forEach(e -> entries.put(e.id(), e));
-        var kept = new TreeSet<StreamId>();
-        var seen = new HashSet<List<Object>>();
-        start.streams().forEach((id, s) -> {
-            List<Object> own = told.remove(id);
-            if (seen.add(equivalenceKey(s, entries.remove(id), own == null ? List.of() : own))) {
-                kept.add(id);
+        return toBatches(start, plan, losses, findRepresentatives(start, plan, losses));
+    }
+
+    /** Returns the index in the full plan of a step of this batch; the size of the plan for the end state. */
+    int indexInPlan(int step, List<Step> plan) {
+        return step < indices.size() ? indices.get(step) : plan.size();
+    }
+
+    private static List<StreamId> findRepresentatives(World start, List<Step> plan, List<LossEntry> losses) {
+        Map<StreamId, List<PlanElement>> elements = collectPlanElements(plan);
+        Map<StreamId, LossEntry> lossEntries = new HashMap<>();
+        losses.forEach(entry -> lossEntries.put(entry.id(), entry));
+        var representatives = new TreeSet<StreamId>();
+        var knownKeys = new HashSet<List<Object>>();
+        start.streams().forEach((id, stream) -> {
+            if (knownKeys.add(equivalenceKey(stream, lossEntries.get(id), elements.getOrDefault(id, List.of())))) {
+                representatives.add(id);
             }
         });
-        kept.addAll(told.keySet()); // those that are not there
-        kept.addAll(entries.keySet());
-        return toBatches(start, plan, losses, kept);
+        // A stream that does not exist yet represents only itself.
+        Stream.concat(elements.keySet().stream(), lossEntries.keySet().stream())
+                .filter(id -> !start.streams().containsKey(id))
+                .forEach(representatives::add);
+        return List.copyOf(representatives);
     }
 
     private static List<StreamBatch> toBatches(
-            World start, List<Step> plan, List<LossEntry> losses, SortedSet<StreamId> kept) {
-        var parts = new ArrayList<StreamBatch>();
-        Map<StreamId, StreamBatch> of = new HashMap<>();
-        List<StreamId> ids = List.copyOf(kept);
-        for (int from = 0; from == 0 || from < ids.size(); from += MAX_STREAMS) {
-            List<StreamId> some = ids.subList(from, Math.min(ids.size(), from + MAX_STREAMS));
+            World start, List<Step> plan, List<LossEntry> losses, List<StreamId> representatives) {
+        var batches = new ArrayList<StreamBatch>();
+        Map<StreamId, StreamBatch> batchByStream = new HashMap<>();
+        for (int from = 0; from == 0 || from < representatives.size(); from += MAX_STREAMS) {
+            List<StreamId> ids = representatives.subList(from, Math.min(representatives.size(), from + MAX_STREAMS));
             var streams = new TreeMap<StreamId, StreamGroup>();
-            some.forEach(id -> Stream.ofNullable(start.stream(id)).forEach(s -> streams.put(id, s)));
-            var part = new StreamBatch(start.with(streams), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-            some.forEach(id -> of.put(id, part));
-            parts.add(part);
+            ids.stream()
+                    .flatMap(id -> Stream.ofNullable(start.stream(id)))
+                    .forEach(stream -> streams.put(stream.id(), stream));
+            var batch = new StreamBatch(start.with(streams), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+            ids.forEach(id -> batchByStream.put(id, batch));
+            batches.add(batch);
         }
-        for (int step = 0; step < plan.size(); step++) {
-            StreamId id = plan.get(step).action().stream();
-            for (StreamBatch part :
-                    id == null ? parts : of.containsKey(id) ? List.of(of.get(id)) : List.<StreamBatch>of()) {
-                part.steps.add(plan.get(step));
-                part.indices.add(step);
+        for (int index = 0; index < plan.size(); index++) {
+            Step step = plan.get(index);
+            StreamId id = step.action().stream();
+            for (StreamBatch batch : id == null
+                    ? batches
+                    : Stream.ofNullable(batchByStream.get(id)).toList()) {
+                batch.steps.add(step);
+                batch.indices.add(index);
             }
         }
-        losses.forEach(e -> Stream.ofNullable(of.get(e.id())).forEach(part -> part.losses.add(e)));
-        return parts;
+        for (LossEntry entry : losses) {
+            StreamBatch batch = batchByStream.get(entry.id());
+            if (batch != null) {
+                batch.losses.add(entry);
+            }
+        }
+        return batches;
     }
 
-    /** For each stream, its steps with the number of steps of the cluster before each, and the conditions on it. */
-    private static Map<StreamId, List<Object>> collectPlanElements(List<Step> plan) {
-        Map<StreamId, List<Object>> told = new HashMap<>();
-        int common = 0;
+    /** A condition belongs to the stream that it names; if it names none, to the stream of its step. */
+    private static Map<StreamId, List<PlanElement>> collectPlanElements(List<Step> plan) {
+        Map<StreamId, List<PlanElement>> elements = new HashMap<>();
+        int clusterSteps = 0;
         for (Step step : plan) {
-            StreamId id = step.action().stream();
-            List<Object> own = id == null ? new ArrayList<>() : told.computeIfAbsent(id, k -> new ArrayList<>());
-            Collections.addAll(own, common, step.action());
-            common += id == null ? 1 : 0;
-            for (List<Condition> conditions : List.of(step.before(), step.after())) {
-                for (Condition c : conditions) {
-                    StreamId about = c.stream();
-                    (about == null || about.equals(id) ? own : told.computeIfAbsent(about, k -> new ArrayList<>()))
-                            .add(c);
+            StreamId streamOfStep = step.action().stream();
+            if (streamOfStep == null) {
+                clusterSteps++;
+            } else {
+                elements.computeIfAbsent(streamOfStep, id -> new ArrayList<>())
+                        .add(new PlanElement(clusterSteps, step.action(), null));
+            }
+            for (Condition condition :
+                    Stream.concat(step.before().stream(), step.after().stream()).toList()) {
+                StreamId owner = condition.stream() != null ? condition.stream() : streamOfStep;
+                if (owner != null) {
+                    elements.computeIfAbsent(owner, id -> new ArrayList<>()).add(new PlanElement(0, null, condition));
                 }
             }
         }
-        return told;
+        return elements;
     }
 
-    /** A stream, its entry in the loss report, and what was told of it, as they would be for any other that is alike. */
-    private static List<Object> equivalenceKey(StreamGroup s, @Nullable LossEntry entry, List<Object> told) {
-        List<Long> ends = lastSequences(s, told);
-        LongUnaryOperator ranks = n -> rank(n, ends);
-        var shape = new ArrayList<Object>();
-        Collections.addAll(shape, s.replicas(), s.tags(), String.valueOf(s.leader()), s.change(), s.recreated());
-        for (Map.Entry<ServerName, Copy> held : s.copies().entrySet()) {
-            Copy copy = held.getValue();
-            shape.add(held.getKey());
-            shape.add(copy.isEmpty() || copy.equals(Copy.UNSEEN) ? copy : (Object) ranks.applyAsLong(copy.last()));
+    /** Returns a value that is equal for equivalent streams: it has no stream name, and ranks in place of sequences. */
+    private static List<Object> equivalenceKey(
+            StreamGroup stream, @Nullable LossEntry loss, List<PlanElement> elements) {
+        List<Long> sequences = lastSequences(stream, elements);
+        var key = new ArrayList<Object>(List.of(
+                stream.replicas(),
+                stream.tags(),
+                String.valueOf(stream.leader()),
+                stream.change(),
+                stream.recreated()));
+        stream.copies().forEach((peer, replica) -> {
+            boolean hasSequence = !replica.isEmpty() && !replica.equals(Copy.UNSEEN);
+            key.add(peer);
+            key.add(hasSequence ? new Copy(rank(replica.last(), sequences)) : replica);
+        });
+        if (loss != null) {
+            key.addAll(List.of(loss.fate(), rank(loss.lastSequence(), sequences), String.valueOf(loss.backup())));
         }
-        if (entry != null) {
-            Collections.addAll(
-                    shape, entry.fate(), ranks.applyAsLong(entry.lastSequence()), String.valueOf(entry.backup()));
-        }
-        for (Object each : told) {
-            shape.add(each instanceof Condition c ? c.likeness(ranks) : each instanceof Action a ? a.likeness() : each);
-        }
-        return shape;
-    }
-
-    /** The last sequences that the members of a stream hold, and a backup of it. */
-    private static List<Long> lastSequences(StreamGroup s, List<Object> told) {
-        var held = new ArrayList<Long>();
-        for (Object each : told) {
-            if (each instanceof Action a && a.backup() != null) {
-                held.add(a.backup().lastSequence());
+        for (PlanElement element : elements) {
+            if (element.action() != null) {
+                key.add(element.clusterStepsBefore());
+                key.add(element.action().likeness());
+            } else if (element.condition() != null) {
+                key.add(element.condition().likeness(sequence -> rank(sequence, sequences)));
             }
         }
-        s.copies().values().forEach(copy -> held.add(copy.last()));
-        return held;
+        return key;
     }
 
-    /** How a sequence compares with these. */
-    private static long rank(long sequence, List<Long> held) {
-        long rank = 1;
-        for (long other : held) {
-            rank += other < sequence ? 1 : 0;
+    /** Returns the last sequences of the replicas of a stream, and of the backups that it is restored from. */
+    private static List<Long> lastSequences(StreamGroup stream, List<PlanElement> elements) {
+        var sequences = new ArrayList<Long>();
+        for (PlanElement element : elements) {
+            if (element.action() != null && element.action().backup() != null) {
+                sequences.add(element.action().backup().lastSequence());
+            }
         }
-        return sequence <= 0 ? 0 : rank;
+        stream.copies().values().forEach(replica -> sequences.add(replica.last()));
+        return sequences;
+    }
+
+    /** Returns 0 for no messages, and otherwise one more than the number of lower sequences. */
+    private static long rank(long sequence, List<Long> sequences) {
+        return sequence <= 0
+                ? 0
+                : 1 + sequences.stream().filter(other -> other < sequence).count();
     }
 }

@@ -18,14 +18,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The effects of actions on one stream. */
+/** The effects of the actions that change one stream. */
 record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reachable) {
     StreamEffects(World world, StreamGroup stream) {
         this(world, stream, world.here());
     }
 
     /**
-     * {@code STREAM.UPDATE} with other tags. If the stream has no quorum, it is carried out up to 2.11 and on 2.14.0; on 2.15.1 the tags are stored, but no answer comes until the dead members are removed. Without any copy it never works.
+     * {@code STREAM.UPDATE} with other tags. Without a quorum, it works up to 2.11 and on 2.14.0; 2.15.1 stores the
+     * tags, but does not answer until the dead peers are removed. It never works for a stream without any replica.
      */
     Outcome move(List<String> wanted) {
         List<String> tags = Tag.folded(wanted);
@@ -41,7 +42,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             return new AlreadyDone(world);
         }
         boolean hasQuorum = stream.elects(reachable);
-        // an update that changes no tag moves nothing (2.10.27: a peer of unknown name stayed)
+        // An update that changes no tag moves nothing (2.10.27: a peer of unknown name stayed).
         if (hasQuorum && stream.change() != Change.STUCK && Tag.same(tags, stream.tags())) {
             return new AlreadyDone(world);
         }
@@ -69,7 +70,9 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
     }
 
     /**
-     * {@code STREAM.UPDATE} with another number of replicas. Members that run stay, the leader first; a plan waits until the meta leader knows which do not. A group without quorum goes on with those that stay (2.10.27). Where more are wanted than there are members, servers with the stream's tags join.
+     * {@code STREAM.UPDATE} with another number of replicas. Running peers stay, the leader first; a plan waits until
+     * the meta leader knows which are dead. A group without a quorum continues with those that stay (2.10.27). If more
+     * peers are needed, servers with the stream's tags join.
      */
     Outcome scale(int wanted) {
         if (wanted == stream.replicas()) {
@@ -105,7 +108,9 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
     }
 
     /**
-     * {@code STREAM.PEER.REMOVE}: the others stay, whatever their tags, and the meta leader adds a server with the stream's tags and a unique tag of its own; with no such server the answer is 503/10075, and nothing changes (2.10.27, 2.11.17, 2.12.15, 2.15.1); 2.9.10 removes the member all the same.
+     * {@code STREAM.PEER.REMOVE}. The other peers stay, whatever their tags, and the meta leader adds a server with the
+     * stream's tags and a unique tag of its own. Without such a server, the answer is 503/10075 and nothing changes
+     * (2.10.27, 2.11.17, 2.12.15, 2.15.1), but 2.9.10 still removes the peer.
      */
     Outcome removePeer(ServerName server) {
         if (!stream.copies().containsKey(server)) {
@@ -122,8 +127,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         }
         var remaining = new TreeSet<>(stream.copies().keySet());
         remaining.remove(server);
-        if (remaining.size()
-                >= stream.replicas()) { // it is being moved; the answer is 503/10075 all the same (2.12.15)
+        if (remaining.size() >= stream.replicas()) { // a move is in progress; the answer is still 503/10075 (2.12.15)
             return new Done(world.with(stream.withoutPeer(server, Change.FILLING)));
         }
         Optional<ServerName> added = world.chooseAdditionalPeer(remaining, server, stream.tags());
@@ -141,7 +145,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                 stream.withoutPeer(server, stream.change()).withAddedPeers(List.of(added.get()), Change.REPLACING)));
     }
 
-    /** Waits for a leader, and for enough members that have everything; members that a move replaced are removed. */
+    /** Waits for a leader and enough current replicas. The peers that a move has replaced leave. */
     Outcome await(int replicas) {
         if (stream.change() == Change.STUCK) {
             return stuck(stream.id() + " stays as it is: no update of it is answered any more");
@@ -156,7 +160,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             if (target.size() == stream.replicas()) {
                 peers.keySet().retainAll(target);
                 target.forEach(s -> peers.putIfAbsent(s, Copy.BLANK));
-            } else { // its new servers were chosen before they were closed to streams, and the move ends there
+            } else { // the new peers were chosen before they were drained, and the move ends on them
                 List<ServerName> chosen = stream.copies().entrySet().stream()
                         .sorted(Map.Entry.comparingByValue())
                         .limit(stream.replicas())
@@ -180,9 +184,10 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
     }
 
     /**
-     * Deletes and creates the stream, which works at once, even for a stream that answers nothing (2.11.17, 2.12.15, 2.15.1).
+     * Deletes and creates the stream. This works at once, even for a stream that answers nothing (2.11.17, 2.12.15,
+     * 2.15.1).
      *
-     * @param lastSequence the sequence up to which it then has messages
+     * @param lastSequence the sequence of its last message afterwards
      */
     Outcome recreate(List<String> wanted, long lastSequence) {
         if (stream.recreated() && stream.leader() != null) {
@@ -201,7 +206,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         return new Done(world.with(stream.recreatedOn(tags, peers, target.get(0))));
     }
 
-    /** Deletes and restores the stream: a backup never replaces the copy of a running server. */
+    /** Deletes and restores the stream. A backup never replaces the messages of a running server. */
     Outcome restore(List<String> wanted, int replicas, long lastSequence) {
         if (stream.recreated() && stream.leader() != null) {
             return new AlreadyDone(world);
@@ -212,7 +217,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         return new StreamEffects(world, stream.withReplicas(replicas), reachable).recreate(wanted, lastSequence);
     }
 
-    /** Repeats the step-down until one of these servers leads: 2.11 and later are told which, before it is repeated. */
+    /** Makes the leader step down until a preferred server leads. From 2.11 on, the request names that server. */
     Outcome transferLeadership(List<ServerName> preferred) {
         if (stream.leader() == null) {
             return refused(stream.id() + " has no leader that could step down");

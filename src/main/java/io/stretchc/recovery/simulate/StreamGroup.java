@@ -4,6 +4,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,13 +13,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of the model, with its raft group.
+ * A stream in a {@link World}, with its Raft group.
  *
+ * @param replicas the configured number of replicas
  * @param tags the tags of its placement, in lower case
- * @param copies its members, and what each of them holds
+ * @param copies its peers, and the replica that each holds
  * @param leader null while it does not accept writes
- * @param recreated whether a plan deleted it and created it anew
- * @param change the change of its membership that is under way
+ * @param recreated whether a plan has deleted and recreated it
+ * @param change the change of its peers that is in progress
  */
 public record StreamGroup(
         StreamId id,
@@ -29,15 +31,15 @@ public record StreamGroup(
         boolean recreated,
         Change change) {
     /**
-     * The copy of a member.
+     * What one peer holds of a stream.
      *
-     * @param last the sequence up to which it has the stream
+     * @param last the sequence of its last message
      */
     public record Copy(long last) implements Comparable<Copy> {
-        /** The member has an empty store: it joined after the stream was written. */
+        /** The peer has an empty store: it joined after the messages were written. */
         public static final Copy BLANK = new Copy(-1);
 
-        /** The member could not be asked; it may have everything that was ever acknowledged. */
+        /** The peer is unreachable; it may have every message that was ever acknowledged. */
         public static final Copy UNSEEN = new Copy(Long.MAX_VALUE);
 
         boolean isEmpty() {
@@ -50,24 +52,24 @@ public record StreamGroup(
         }
     }
 
-    /** The changes of membership. */
+    /** The state of a change of peers. */
     public enum Change {
         NONE,
-        /** New members fetch their copies. */
+        /** A move: new peers catch up, and peers that do not match the placement then leave. */
         FILLING,
-        /** The server that took the place of another fetches its copy; all others stay, whatever their tags. */
+        /** A server that took the place of another catches up; all other peers stay, whatever their tags. */
         REPLACING,
-        /** No request about the stream is answered any more; on 2.15 until the dead members are removed. */
+        /** No request about the stream is answered any more; on 2.15, until the dead peers are removed. */
         STUCK
     }
 
-    /** The votes that an election needs. */
     int quorum() {
         return Quorum.of(Math.max(1, copies.size()));
     }
 
     /**
-     * Returns whether these servers can elect a leader. Blank members count on every version: two blank replicas of three elected an empty leader while the one that held the data was down (2.10.27, 2.11.17, 2.12.15, 2.14.5).
+     * Returns whether these servers can elect a leader. Empty peers vote on every version: two empty replicas of three
+     * elected an empty leader while the one with the data was down (2.10.27, 2.11.17, 2.12.15, 2.14.5).
      */
     public boolean elects(Set<ServerName> voters) {
         return copies.keySet().stream().filter(voters::contains).count() >= quorum();
@@ -81,25 +83,23 @@ public record StreamGroup(
                 >= quorum();
     }
 
-    /** The stream after a while: without a quorum it has no leader, and with one it elects the fullest member, as a shorter log gets no votes. */
+    /** Returns the stream after any election. The fullest reachable peer wins, because a shorter log gets no votes. */
     StreamGroup settled(Set<ServerName> reachable) {
-        boolean elects = elects(reachable);
-        if (leader == null ? !elects : elects && reachable.contains(leader) && copies.containsKey(leader)) {
+        if (!elects(reachable)) {
+            return withLeader(null);
+        }
+        if (leader != null && reachable.contains(leader) && copies.containsKey(leader)) {
             return this;
         }
-        return withLeader(
-                elects
-                        ? copies.entrySet().stream()
-                                .filter(e -> reachable.contains(e.getKey()))
-                                .max(Map.Entry.<ServerName, Copy>comparingByValue()
-                                        .thenComparing(Map.Entry.<ServerName, Copy>comparingByKey()
-                                                .reversed()))
-                                .map(Map.Entry::getKey)
-                                .orElse(null)
-                        : null);
+        return withLeader(copies.entrySet().stream()
+                .filter(peer -> reachable.contains(peer.getKey()))
+                .max(Map.Entry.<ServerName, Copy>comparingByValue()
+                        .thenComparing(Map.Entry.comparingByKey(Comparator.reverseOrder())))
+                .map(Map.Entry::getKey)
+                .orElse(null));
     }
 
-    /** The copies that are not blank, on these servers. */
+    /** Returns the replicas on these servers that are not empty. */
     SortedMap<ServerName, Copy> replicasWithData(Set<ServerName> servers) {
         var held = new TreeMap<>(copies);
         held.keySet().retainAll(servers);
@@ -107,9 +107,9 @@ public record StreamGroup(
         return held;
     }
 
-    /** A stream that no answering server reports. */
+    /** Returns a stream that no reachable server reports. */
     static StreamGroup unknown(StreamId id) {
-        return new StreamGroup(id, 1, List.of(), new TreeMap<>(), null, false, Change.NONE);
+        return new StreamGroup(id, 1, List.of(), new TreeMap<>(), null, /* recreated= */ false, Change.NONE);
     }
 
     StreamGroup withReplicas(int newReplicas) {
@@ -128,21 +128,20 @@ public record StreamGroup(
         return withPeers(copies, newLeader, change);
     }
 
-    /** The group without a member; if that one led, it needs another leader. */
+    /** Removes a peer. If it was the leader, the stream has none until it is settled. */
     StreamGroup withoutPeer(ServerName member, Change newChange) {
         var remaining = new TreeMap<>(copies);
         remaining.remove(member);
         return withPeers(remaining, member.equals(leader) ? null : leader, newChange);
     }
 
-    /** The group with these members, too; those that are new have nothing yet. */
+    /** Adds peers. Those that are new start with an empty replica. */
     StreamGroup withAddedPeers(Collection<ServerName> members, Change newChange) {
         var all = new TreeMap<>(copies);
         members.forEach(s -> all.putIfAbsent(s, Copy.BLANK));
         return withPeers(all, leader, newChange);
     }
 
-    /** The same group, in which these members have lost what they had. */
     StreamGroup withEmptyStoresOn(Collection<ServerName> members) {
         var left = new TreeMap<>(copies);
         left.replaceAll((member, copy) -> members.contains(member) ? Copy.BLANK : copy);
@@ -150,6 +149,6 @@ public record StreamGroup(
     }
 
     StreamGroup recreatedOn(List<String> newTags, SortedMap<ServerName, Copy> members, @Nullable ServerName newLeader) {
-        return new StreamGroup(id, replicas, newTags, members, newLeader, true, Change.NONE);
+        return new StreamGroup(id, replicas, newTags, members, newLeader, /* recreated= */ true, Change.NONE);
     }
 }

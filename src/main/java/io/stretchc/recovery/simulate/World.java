@@ -22,14 +22,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster at one moment, as far as elections, copies and plans are concerned. Immutable: a change gives another world.
+ * The simulator's model of a cluster at one moment: its servers, Raft groups and replicas. It is immutable.
  *
- * @param declared what the topology says
- * @param reserves the servers that a plan may start, and their tags
- * @param cuts the sites of which no server answers
- * @param attested the sites that a person called gone for good
- * @param removed the names that the group remembers as removed. They are refused for five minutes; on 2.9 to 2.10.27 and 2.11.0 to 2.11.1, until every member was restarted. A plan must not rely on the end of either
- * @param forgetful the members that were restarted since: a leader among them has forgotten the removals
+ * @param declared what the topology declares
+ * @param nodes the servers that run or have run
+ * @param reserves the standby servers that a plan may start, with their tags
+ * @param cuts the sites in which no server is reachable
+ * @param attested the sites that the operator has attested to be down
+ * @param removed the names that the meta group remembers as removed. They are refused for five minutes; on 2.9 to
+ *     2.10.27 and 2.11.0 to 2.11.1, until every peer has restarted. A plan must not rely on either to end
+ * @param forgetful the peers that have restarted since the last removal; as the leader, they admit removed names
  */
 public record World(
         Declaration declared,
@@ -41,22 +43,22 @@ public record World(
         SortedSet<SiteName> attested,
         SortedSet<ServerName> removed,
         SortedSet<ServerName> forgetful) {
-    /** The prefix of the tag whose values must differ between the replicas of a stream; empty if there is none. */
+    /** Returns the prefix of the tag that must differ between the replicas of a stream; empty if there is none. */
     public String uniquePrefix() {
         return declared.uniquePrefix();
     }
 
-    /** The world that a snapshot shows; servers that did not answer count as dead. */
+    /** Builds the world that a snapshot shows. Unreachable servers count as down. */
     public static World of(ClusterSnapshot snapshot, ResolvedTopology topology) {
         return new WorldReader(snapshot, topology).read();
     }
 
-    /** The election rules of all servers: those of the oldest. */
+    /** Returns the election rules of the cluster, which are those of its oldest running version. */
     public Generation generation() {
         return Generation.of(version());
     }
 
-    /** The oldest version of the servers that run. */
+    /** Returns the oldest version among the reachable servers, or among all if none is reachable. */
     public ServerVersion version() {
         SortedSet<ServerName> reachable = here();
         return nodes.values().stream()
@@ -66,13 +68,13 @@ public record World(
                 .orElseThrow(() -> new IllegalStateException("a world without servers"));
     }
 
-    /** The stream of this name; empty if there is none. */
+    /** Returns a stream; null if it does not exist, or the id is null. */
     @Nullable
     StreamGroup stream(@Nullable StreamId id) {
         return id == null ? null : streams.get(id);
     }
 
-    /** Servers that run, take part in JetStream, and see each other: all except those of sites that are cut off. */
+    /** Returns the reachable servers: those that run with JetStream, outside the unreachable sites. */
     public SortedSet<ServerName> here() {
         var reachable = new TreeSet<ServerName>();
         nodes.values().stream()
@@ -87,7 +89,7 @@ public record World(
         return ElectionModel.of(this, voters).canElectLeader();
     }
 
-    /** The world after the changes that groups make by themselves: leaders without a quorum step down, and streams elect others. */
+    /** Applies what groups do by themselves: leaders without a quorum step down, and streams elect new ones. */
     World settled() {
         SortedSet<ServerName> reachable = here();
         ServerName leader = meta.leader();
@@ -97,7 +99,10 @@ public record World(
         return now.mapStreams(s -> s.settled(reachable));
     }
 
-    /** Elects a leader of the meta group if there is none and these servers can; running servers that were not removed then join and learn the group's state. */
+    /**
+     * Elects a meta leader if there is none and the reachable servers can. Running servers that were not removed then
+     * join and receive the Raft log.
+     */
     World afterElection() {
         if (meta.leader() != null || !elects(here())) {
             return this;
@@ -116,10 +121,12 @@ public record World(
     }
 
     /**
-     * Chooses servers for replicas like nats-server: members of the meta group that answer, have every tag, and differ in the unique tag. On real servers, a server stays a candidate for 150 s and more after a SIGKILL (2.10.27, 2.15.1); plans wait for what they place, so here only running servers are candidates.
+     * Chooses peers for a stream as nats-server does: peers of the meta group that have every tag and differ in the
+     * unique tag. A real server stays a candidate for 150 s and more after a SIGKILL (2.10.27, 2.15.1), but plans wait
+     * for what they place, so here only running servers are candidates.
      *
-     * @param members the members of the stream, which stay if they match
-     * @return as many servers as wanted, or fewer if there are no more
+     * @param members the current peers of the stream, which stay if they match
+     * @return as many servers as wanted, or fewer if no more match
      */
     List<ServerName> choosePeers(Collection<ServerName> members, List<String> tags, int wanted) {
         List<ServerName> remaining =
@@ -129,7 +136,7 @@ public record World(
                 .toList();
     }
 
-    /** Another server for a stream, besides the members that stay and instead of the one that leaves. */
+    /** Chooses one more peer for a stream, other than the remaining ones and the one that leaves. */
     Optional<ServerName> chooseAdditionalPeer(
             Collection<ServerName> remaining, @Nullable ServerName leaving, List<String> tags) {
         List<ServerName> others =
@@ -146,13 +153,13 @@ public record World(
                 });
     }
 
-    /** The name of a peer; null for null. */
+    /** Returns the name of a peer; null for null. */
     @Nullable
     ServerName nameOf(@Nullable Peer peer) {
         return peer == null ? null : peer.name() == null ? nameOf(peer.id()) : peer.name();
     }
 
-    /** The member or node with this id; if there is none, the name that it would have: a peer with an unknown name is called by its id. */
+    /** Returns the name of the server with a peer id. A peer whose name is unknown is named after its id. */
     ServerName nameOf(String peer) {
         return Stream.concat(nodes.keySet().stream(), meta.peers().stream())
                 .filter(n -> peer.equals(n.peerId()))
@@ -172,19 +179,19 @@ public record World(
         return rest;
     }
 
-    /** Returns whether these servers admit removed names: a follower is made leader for that, which is no way home. */
+    /** Returns whether a move of the meta leader to these servers serves to readmit a removed name. */
     boolean wouldAdmitRemovedNames(List<ServerName> leaders) {
         return !removed.isEmpty() && forgetful.containsAll(leaders);
     }
 
-    /** Servers of a site. */
+    /** Returns the servers of a site, whether or not they run. */
     SortedSet<ServerName> of(SiteName site) {
         var names = new TreeSet<ServerName>();
         nodes.values().stream().filter(n -> site.equals(n.site())).forEach(n -> names.add(n.name()));
         return names;
     }
 
-    /** The same world, in which a server was started, and with it its site. */
+    /** Adds or replaces a server that was started, which makes its site reachable. */
     World withStartedServer(Node node) {
         var left = new TreeSet<>(cuts);
         left.removeIf(site -> site.equals(node.site()));
@@ -211,7 +218,6 @@ public record World(
         return new World(declared, nodes, reserves, meta, others, cuts, attested, removed, forgetful);
     }
 
-    /** The same world, in which each stream has become another. */
     World mapStreams(UnaryOperator<StreamGroup> change) {
         var all = new TreeMap<>(streams);
         all.replaceAll((id, stream) -> change.apply(stream));
@@ -227,24 +233,23 @@ public record World(
                 declared, nodes, reserves, meta, streams, cuts, attested, with(removed, server), new TreeSet<>());
     }
 
-    /** The world in which a removed name is admitted again: the leader tells all others. */
+    /** Forgets that a name was removed. The leader that admits it tells all other peers. */
     World withReadmitted(ServerName server) {
         return new World(declared, nodes, reserves, meta, streams, cuts, attested, without(removed, server), forgetful);
     }
 
-    /** The same world, in which the group remembers that these were removed, unless they are members. */
+    /** Marks those of these names as removed that are not peers. */
     World withRemovalsRemembered(Collection<ServerName> names) {
         var all = new TreeSet<>(removed);
         names.stream().filter(n -> !meta.peers().contains(n)).forEach(all::add);
         return new World(declared, nodes, reserves, meta, streams, cuts, attested, all, forgetful);
     }
 
-    /** The same world, in which no member was restarted since a removal. */
     World clearRestartedMembers() {
         return new World(declared, nodes, reserves, meta, streams, cuts, attested, removed, new TreeSet<>());
     }
 
-    /** The world in which a member was restarted and has forgotten the removals. */
+    /** Records that a peer has restarted, and so has forgotten the removed names. */
     World withRestartedPeer(ServerName server) {
         return new World(declared, nodes, reserves, meta, streams, cuts, attested, removed, with(forgetful, server));
     }

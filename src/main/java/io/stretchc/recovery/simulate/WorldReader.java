@@ -1,6 +1,7 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
@@ -21,7 +22,6 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a snapshot and its topology into a world. */
+/** Builds a {@link World} from a snapshot and its topology. */
 final class WorldReader {
     private final ClusterSnapshot snapshot;
     private final ResolvedTopology topology;
@@ -40,7 +40,7 @@ final class WorldReader {
     private final Declared declared;
     private final ServerVersion oldestVersion;
     private List<Node> unreachablePeers = List.of();
-    private final Map<List<String>, List<String>> foldedTags = new HashMap<>();
+
     private final TreeMap<ServerName, Node> nodes = new TreeMap<>();
 
     WorldReader(ClusterSnapshot snapshot, ResolvedTopology topology) {
@@ -58,10 +58,10 @@ final class WorldReader {
                 topology.backbone().reserves().stream().map(this::stoppedNode).toList());
         topology.backbone().voters().forEach(s -> nodes.put(s.name(), stoppedNode(s)));
         snapshot.members().forEach(s -> nodes.put(s.name(), reachableNode(s)));
-        // a server of a connected cluster votes in the same meta group, and no stream of this cluster can be there
+        // A server of a connected cluster votes in the meta group, but holds no stream of this cluster.
         snapshot.partners()
                 .forEach(s -> nodes.put(s.name(), toNode(s, null, List.of(Tag.NO_STREAMS), Role.SERVER, State.UP)));
-        // the original of a running stand-in may take its place again
+        // The original of a running stand-in may take its place again.
         topology.backbone().voters().stream()
                 .filter(s -> Objects.requireNonNull(nodes.get(s.name())).role() == Role.STAND_IN)
                 .forEach(s -> reserves.add(stoppedNode(s)));
@@ -83,9 +83,9 @@ final class WorldReader {
                 cuts.add(site);
             }
         }
-        // a meta leader lists all streams of the accounts that could be asked
+        // A meta leader lists all streams of the accounts that could be queried.
         boolean areAllStreamsListed = snapshot.meta().now().leader() != null
-                && snapshot.gaps().stream().noneMatch(g -> g.subject().startsWith("account "))
+                && !snapshot.hasGap(Gap.Kind.ACCOUNT)
                 && snapshot.streams().stream()
                         .anyMatch(s -> Boolean.TRUE.equals(s.now().listed()));
         if (!cuts.isEmpty() && !areAllStreamsListed) {
@@ -118,7 +118,8 @@ final class WorldReader {
         ServerModel model = membership.model(server).orElse(null);
         SiteName site = model == null ? topology.source().siteOf(server.tags()).orElse(server.site()) : model.site();
         boolean plain = model != null && !model.votes();
-        State state = server.jetstream() != JetStream.DISABLED ? State.UP : plain ? State.PLAIN : State.DISABLED;
+        State stateWithoutJetStream = plain ? State.PLAIN : State.DISABLED;
+        State state = server.jetstream() == JetStream.DISABLED ? stateWithoutJetStream : State.UP;
         Role role = model == null ? Role.SERVER : model.role();
         return toNode(server, site, server.tags(), role, state);
     }
@@ -162,14 +163,14 @@ final class WorldReader {
         }
         var informed = new TreeSet<>(peers);
         snapshot.members().stream().filter(ServerState::emptyVoter).forEach(server -> informed.remove(server.name()));
-        // a server outside any cluster decides alone
+        // A standalone server is its own leader.
         ServerName leader = snapshot.ungrouped() && !peers.isEmpty()
                 ? peers.first()
                 : snapshot.meta().now().leader();
-        return new Meta(peers, size, informed, rescue, false, leader);
+        return new Meta(peers, size, informed, rescue, /* rescued= */ false, leader);
     }
 
-    /** Declared streams without a copy on an answering server: without a meta leader, no server reports that they exist. */
+    /** Adds the declared streams that no reachable server reports. Without a meta leader, they may exist unlisted. */
     private void addUnreportedStreams(Map<StreamId, StreamGroup> streams) {
         for (StreamSpec spec : declared.all()) {
             var id = StreamId.of(spec);
@@ -177,11 +178,17 @@ final class WorldReader {
             streams.putIfAbsent(
                     id,
                     new StreamGroup(
-                            id, spec.replicas(), tags, guessPeers(tags, spec.replicas()), null, false, Change.NONE));
+                            id,
+                            spec.replicas(),
+                            tags,
+                            guessPeers(tags, spec.replicas()),
+                            null,
+                            /* recreated= */ false,
+                            Change.NONE));
         }
     }
 
-    /** The holders of a stream without a copy on an answering server, which are unknown: members that are away, best with its tags. */
+    /** Guesses the peers of a stream without a reachable replica: unreachable servers, those with its tags first. */
     private SortedMap<ServerName, StreamGroup.Copy> guessPeers(List<String> tags, int replicas) {
         var peers = new TreeMap<ServerName, StreamGroup.Copy>();
         unreachablePeers.stream()
@@ -196,7 +203,7 @@ final class WorldReader {
         for (Member member : stream.members()) {
             ServerName name = nameOf(member);
             addUnknownServer(name);
-            // a server that answers has reported its copies: after its store was emptied, it has none
+            // A reachable server reports its replicas, so one that reports none has an empty store.
             boolean isReachable = isUp(Objects.requireNonNull(nodes.get(name)));
             peers.put(name, isReachable ? StreamGroup.Copy.BLANK : StreamGroup.Copy.UNSEEN);
         }
@@ -204,11 +211,11 @@ final class WorldReader {
                 .copies()
                 .forEach(c -> peers.computeIfPresent(c.server(), (n, k) -> new StreamGroup.Copy(c.lastSequence())));
         levelCurrentReplicas(stream, peers);
-        // the meta leader names a stream whose copies and configuration no answering server has
+        // The meta leader lists a stream even if no reachable server has its configuration.
         boolean isConfigUnknown = stream.config().replicas() == 0;
         Optional<StreamSpec> spec = isConfigUnknown ? declared.of(stream) : Optional.empty();
-        List<String> tags = spec.map(declared::tags)
-                .orElse(foldedTags.computeIfAbsent(stream.config().placementTags(), Tag::folded));
+        List<String> tags =
+                spec.map(declared::tags).orElse(Tag.folded(stream.config().placementTags()));
         int replicas = isConfigUnknown
                 ? spec.map(StreamSpec::replicas).orElse(peers.size())
                 : stream.config().replicas();
@@ -218,12 +225,13 @@ final class WorldReader {
                 tags,
                 peers.isEmpty() ? guessPeers(tags, replicas) : peers,
                 stream.now().leader(),
-                false,
+                /* recreated= */ false,
                 peers.size() > replicas ? Change.FILLING : Change.NONE); // a move is under way
     }
 
     /**
-     * Servers are observed one after another while the stream goes on: among members that keep up, a later one reports more, but none of them stays behind.
+     * Gives all current replicas the same last sequence. Servers are observed one after another while messages arrive,
+     * so a later one reports more, although none of them lags.
      */
     private void levelCurrentReplicas(StreamState stream, NavigableMap<ServerName, StreamGroup.Copy> peers) {
         if (stream.now().leader() == null) {
@@ -237,7 +245,7 @@ final class WorldReader {
                 .toList();
         current.stream()
                 .map(peers::get)
-                .filter(java.util.Objects::nonNull)
+                .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder())
                 .ifPresent(fullest -> current.forEach(n -> peers.put(n, fullest)));
     }
