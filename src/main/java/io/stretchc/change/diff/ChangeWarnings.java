@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a reviewer must know before a change is applied. */
+/** Collects the warnings that a reviewer must read before a change is applied. */
 final class ChangeWarnings {
     private static final Pattern ADDRESS_SETTINGS =
             Pattern.compile("((cluster|leafnodes|gateway|websocket)\\.)?(listen|advertise)|client_advertise");
@@ -55,12 +55,12 @@ final class ChangeWarnings {
         return collector.warnings;
     }
 
-    /** The same for a cluster that was seen. */
+    /** Returns the warnings for a change of an observed cluster. */
     static List<Warning> of(
             ClusterSnapshot snapshot, ResolvedTopology after, List<ServerChange> servers, List<StreamChange> streams) {
         var collector = new ChangeWarnings();
         StreamsAtRisk.of(snapshot, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
-        if (!snapshot.cluster().isEmpty()) { // a server that runs alone reports none
+        if (!snapshot.cluster().isEmpty()) { // a standalone server reports no cluster name
             collector.checkClusterName(snapshot.cluster(), after.backbone().name());
         }
         collector.checkMembership(servers);
@@ -193,9 +193,9 @@ final class ChangeWarnings {
     }
 
     /**
-     * What both ends of a connection between servers must share. A server with a new login had no routes after its reload
-     * (2.12.15, 2.15.3; 2.10.27 kept them), and one that restarted with a new CA and certificate, or with TLS, had none on any
-     * of these; with each of the steps that these sentences name, all routes stayed.
+     * Warns of changes to what both ends of a route must share. A server with new route credentials had no routes after
+     * its reload (2.12.15, 2.15.3; 2.10.27 kept them). One that restarted with a new CA and certificate, or with TLS,
+     * had none on any of these versions. With the steps that the warnings name, all routes stayed.
      */
     static List<Warning> routeWarnings(List<ServerChange> servers) {
         var changed = new TreeSet<String>();

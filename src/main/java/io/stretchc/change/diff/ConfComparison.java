@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the configurations that servers run with and those that a topology compiles to, by what they mean. A secret that the
- * topology takes from an environment variable counts as equal while that variable is not set here.
+ * Compares the configurations that servers run with those that a topology compiles to, by meaning and not by text. A
+ * secret that the topology takes from an environment variable counts as equal while that variable is not set here.
  */
 public final class ConfComparison {
     private final ConfigCompiler compiler;
@@ -46,9 +46,9 @@ public final class ConfComparison {
     private final NavigableSet<String> newFiles = new TreeSet<>();
 
     /**
-     * A comparison.
+     * Creates a comparison.
      *
-     * @param environment the value of an environment variable; null if it is not set
+     * @param environment returns the value of an environment variable; null if it is not set
      */
     public ConfComparison(ConfigCompiler compiler, ReloadTable reloads, UnaryOperator<@Nullable String> environment) {
         this.compiler = compiler;
@@ -56,7 +56,7 @@ public final class ConfComparison {
         this.environment = environment;
     }
 
-    /** Adds what a server needs besides its configuration: files, and variables, which it only gets by a restart. */
+    /** Adds what a server needs besides its configuration: new files, and new variables, which need a restart. */
     private ServerChange withRequirements(ServerChange change, ServerConf running, String text, String accounts) {
         List<ConfBlock> parts = List.of(SettingChanges.read(text, ""), SettingChanges.read(accounts, ""));
         Set<String> known = running.files();
@@ -75,19 +75,22 @@ public final class ConfComparison {
         return result;
     }
 
-    /** The servers of the topology, then those that only run. */
+    /** Returns the changes of the declared servers, followed by the servers that run but are not declared. */
     public List<ServerChange> servers(List<ServerConf> running, ResolvedTopology after) {
-        return servers(running, after, s -> s.role() == Role.SERVER, false);
+        return servers(running, after, s -> s.role() == Role.SERVER, /* includeRequirements= */ false);
     }
 
     /**
-     * The servers of the topology, then those that only run.
+     * Returns the changes of the selected servers, followed by the servers that run but are not declared.
      *
-     * @param wanted those of the topology to compare with; of a server and its stand-in, which have one name, only one
-     * @param needs whether what they need besides their configurations counts, too
+     * @param wanted selects the declared servers to compare; of a server and its stand-in, which share a name, only one
+     * @param includeRequirements whether new files and environment variables count as changes too
      */
     public List<ServerChange> servers(
-            List<ServerConf> running, ResolvedTopology after, Predicate<ServerModel> wanted, boolean needs) {
+            List<ServerConf> running,
+            ResolvedTopology after,
+            Predicate<ServerModel> wanted,
+            boolean includeRequirements) {
         Map<String, ServerConf> runningByName = new TreeMap<>();
         running.forEach(s -> runningByName.put(s.name(), s));
         var changes = new ArrayList<ServerChange>();
@@ -108,7 +111,7 @@ public final class ConfComparison {
                 }
                 ServerChange change =
                         compareServer(cluster, server, conf, parseCompiled(reader, cluster, server, text));
-                changes.add(needs ? withRequirements(change, conf, text, accounts) : change);
+                changes.add(includeRequirements ? withRequirements(change, conf, text, accounts) : change);
             }
             variableWarnings.addAll(variableWarnings(reader));
         }
@@ -119,7 +122,7 @@ public final class ConfComparison {
         return changes;
     }
 
-    /** The variables that could not be compared; to be asked after {@link #servers}. */
+    /** Returns the warnings about new files and unreadable variables. Call it after {@link #servers}. */
     List<Warning> warnings() {
         var warnings = new ArrayList<>(variableWarnings);
         if (!newFiles.isEmpty()) {
@@ -136,7 +139,7 @@ public final class ConfComparison {
                 .toList();
     }
 
-    /** What a compiled configuration means. */
+    /** Parses a compiled configuration into its normalized settings. */
     static ConfBlock parseCompiled(ConfReader reader, ClusterModel cluster, ServerModel server, String text) {
         try {
             return withRouteAddresses(
@@ -147,8 +150,9 @@ public final class ConfComparison {
     }
 
     /**
-     * A compiled configuration with the addresses of the routes, without their login, in place of the variable that has both. Only
-     * one from an included file counts: a server reads its environment when it starts, and learns new routes from others.
+     * Replaces the variable that holds the routes and their credentials by the addresses of the routes. This applies
+     * only to a variable from an included file: a server reads its environment only when it starts, and learns new
+     * routes from other servers.
      */
     static ConfBlock withRouteAddresses(ConfBlock compiled, ClusterModel cluster) {
         ConfBlock block = compiled.block("cluster");
@@ -169,7 +173,9 @@ public final class ConfComparison {
         return ServerChange.ofSettings(server.name(), cluster.name(), settings, List.of());
     }
 
-    /** The settings in which a running configuration, or what a server reported of it, differs from the compiled one. */
+    /**
+     * Returns the settings in which a running configuration, or a server's report of it, differs from the compiled one.
+     */
     static List<SettingChange> settingChanges(ServerModel server, ServerConf running, ConfBlock compiled) {
         ConfBlock before = maskVariables(withIncludeCollapsed(running.meaning(), compiled), compiled);
         if (!running.named()) {
@@ -179,7 +185,7 @@ public final class ConfComparison {
         return running.reported() ? compareReported(routed, compiled) : SettingChanges.between(routed, compiled);
     }
 
-    /** The names of the settings that a server reports and that differ from a configuration. */
+    /** Returns the names of the settings that a server reports and that differ from a configuration. */
     public static List<String> told(ServerConf server, ConfBlock configuration) {
         return compareReported(maskVariables(server.meaning(), configuration), configuration).stream()
                 .map(SettingChange::name)
@@ -191,7 +197,7 @@ public final class ConfComparison {
         return SettingChanges.between(withoutLearnedGateways(ToldSettings.of(reported, configuration), wanted), wanted);
     }
 
-    /** What a server reported, without the gateway addresses that it learned from other servers. */
+    /** Drops from a server's report the gateway addresses that it learned from other servers. */
     private static ConfBlock withoutLearnedGateways(ConfBlock reported, ConfBlock wanted) {
         ConfBlock gateway = reported.block("gateway");
         if (!(gateway.get("gateways") instanceof List<?> all)
@@ -218,12 +224,13 @@ public final class ConfComparison {
     }
 
     /**
-     * The running configuration with all routes of the compiled one, if it has some of them. Servers learn the other
-     * routes from each other, unless {@code no_advertise} is set. A server ignores the route to itself (2.9 to 2.15).
+     * Replaces the routes of a running configuration by the compiled ones if they are equivalent. A subset is
+     * equivalent, because servers learn the other routes from each other unless {@code no_advertise} is set. A server
+     * ignores the route to itself (2.9 to 2.15).
      */
     private static ConfBlock withEquivalentRoutes(ConfBlock running, ServerModel server, ConfBlock compiled) {
         ConfBlock cluster = running.block("cluster");
-        boolean reported = !Boolean.TRUE.equals(cluster.get("no_advertise"));
+        boolean learnsRoutes = !Boolean.TRUE.equals(cluster.get("no_advertise"));
         if (!(compiled.block("cluster").get("routes") instanceof List<?> all)
                 || !(cluster.getOrDefault("routes", List.of()) instanceof List<?> urls)) {
             return running;
@@ -233,20 +240,20 @@ public final class ConfComparison {
                 .toList();
         String ownRoute = "nats://" + server.route();
         boolean same =
-                containsAllExcept(subset, all, ownRoute) && (reported || containsAllExcept(all, subset, ownRoute));
-        return same || !urls.isEmpty() ? running.with("cluster", cluster.with("routes", same ? all : subset)) : running;
+                containsAllExcept(subset, all, ownRoute) && (learnsRoutes || containsAllExcept(all, subset, ownRoute));
+        if (!same && urls.isEmpty()) {
+            return running;
+        }
+        return running.with("cluster", cluster.with("routes", same ? all : subset));
     }
 
-    /** Returns whether all of these routes are in another list, but for one. */
+    /** Returns whether every route of the subset is in the other list, or is the server's own. */
     private static boolean containsAllExcept(List<?> subset, List<?> all, String ownRoute) {
         var known = new HashSet<Object>(all);
         return subset.stream().allMatch(r -> known.contains(r) || r.equals(ownRoute));
     }
 
-    /**
-     * The running configuration, with an include in place of the settings that come from the file that the compiled one
-     * includes.
-     */
+    /** Replaces the settings that come from a file that the compiled configuration includes by that include. */
     private static ConfBlock withIncludeCollapsed(ConfBlock running, ConfBlock compiled) {
         String files = compiled.text("include");
         if (files == null) {
@@ -263,8 +270,8 @@ public final class ConfComparison {
     }
 
     /**
-     * The running configuration with a variable in place of each value that the compiled one takes from this variable, and with
-     * a file in place of each secret that the compiled one takes from this file.
+     * Replaces each value that the compiled configuration takes from a variable by that variable, and each secret that
+     * it takes from a file by that file, so that they compare as equal.
      */
     private static ConfBlock maskVariables(ConfBlock running, ConfBlock compiled) {
         var result = new ConfBlock();
@@ -277,7 +284,7 @@ public final class ConfComparison {
             }
         });
         if (secrets != null && secrets.toString().startsWith("secrets/")) {
-            result.put("include", secrets, null); // it only has variables
+            result.put("include", secrets, null); // such a file defines only variables
         }
         return result;
     }
@@ -296,7 +303,10 @@ public final class ConfComparison {
                 : running;
     }
 
-    /** The items in the order of their twins. Both lists are in that of their texts, in which a variable stands elsewhere. */
+    /**
+     * Orders the running items like their compiled counterparts. Both lists are sorted by text, and a variable sorts
+     * differently from its value.
+     */
     private static List<Object> maskVariables(List<?> running, List<?> compiled) {
         var unmatched = new ArrayList<Object>(running);
         var result = new ArrayList<Object>();
@@ -311,7 +321,7 @@ public final class ConfComparison {
         return result;
     }
 
-    /** The item of a running configuration that a compiled one has in another form; null if there is none. */
+    /** Returns the running item that corresponds to a compiled one; null if there is none. */
     private static @Nullable Object findCounterpart(Object compiled, List<Object> running, List<?> others) {
         if (running.contains(compiled)) {
             return compiled;

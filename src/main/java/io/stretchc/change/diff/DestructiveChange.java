@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The changes of a topology after which nats-server deletes streams that are there, or no longer serves them. What each does
- * stands in {@code transitions.txt}.
+ * The changes of a topology after which nats-server deletes existing streams, or no longer serves them. The effect and
+ * the remedy of each are in {@code transitions.txt}, under the name of its constant.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the lists and sets are never changed
 enum DestructiveChange {
@@ -25,15 +25,15 @@ enum DestructiveChange {
             AffectedServers.OVER_LIMIT),
     ACCOUNT("", EnumSet.noneOf(How.class), AffectedServers.ALL);
 
-    /** The servers on which streams suffer from it. */
+    /** The servers on which the change puts streams at risk. */
     enum AffectedServers {
-        /** All that change, as soon as there is a stream anywhere. */
+        /** Every changed server, if the cluster has any stream. */
         ALL,
-        /** Those that hold a copy. */
+        /** The servers that host a replica. */
         WITH_REPLICAS,
-        /** Those that hold a copy of a stream that has no majority elsewhere. */
+        /** The servers that host a stream with fewer than three peers. */
         NEEDED_FOR_QUORUM,
-        /** Those that store more than their new limit. */
+        /** The servers that store more than their new limit. */
         OVER_LIMIT
     }
 
@@ -44,9 +44,9 @@ enum DestructiveChange {
     private final String remedy;
 
     /**
-     * A transition.
+     * Creates a constant.
      *
-     * @param settings the kinds of settings that show it; empty if settings alone do not
+     * @param settings the kinds of settings whose change indicates it, joined by commas; empty if no setting does
      */
     DestructiveChange(String settings, Set<How> how, AffectedServers affectedServers) {
         this.settings = List.of(settings.split(", ", -1));
@@ -66,7 +66,7 @@ enum DestructiveChange {
                         && how.contains(s.change().how()));
     }
 
-    /** What it does to the streams of these servers or accounts. */
+    /** Describes the risk for the streams of these servers or accounts. */
     StreamsAtRisk describeFor(Collection<?> affected) {
         return new StreamsAtRisk(effect.replace("{}", Messages.all(affected)), remedy);
     }

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds changes after which a server could not decrypt its store. Adding a key, changing the cipher, and changing the key
- * while the old one is {@code prev_key} are safe: the server converts its store when it starts (2.10.27, 2.15.3).
+ * Finds changes after which a server could not decrypt its store. Adding a key, changing the cipher, and changing the
+ * key while the old one is {@code prev_key} are safe: the server converts its store when it starts (2.10.27, 2.15.3).
  */
 final class EncryptionChanges {
     private static final String KEY_LOST = "jetstream.encryption";
@@ -26,7 +26,7 @@ final class EncryptionChanges {
 
     private EncryptionChanges() {}
 
-    /** The loss of the key between two configurations of a server; empty if it can still read its store. */
+    /** Returns the change that loses the key between two configurations; empty if the store stays readable. */
     static Optional<Judged> between(ConfBlock before, ConfBlock after) {
         Object old = findSetting(before, KEY_SETTINGS);
         Object key = findSetting(after, KEY_SETTINGS);
@@ -40,12 +40,14 @@ final class EncryptionChanges {
         return kept ? Optional.empty() : Optional.of(keyChange(KEY_LOST, How.CHANGED));
     }
 
-    /** For a server whose configuration differs in an unknown setting, which may be the key; empty without encryption. */
+    /**
+     * Returns the change for an unexplained difference, which may be the key; empty if the server has no encryption.
+     */
     static Optional<Judged> unverified(ConfBlock after) {
         return Optional.ofNullable(findSetting(after, KEY_SETTINGS)).map(key -> keyChange(KEY_UNVERIFIED, How.CHANGED));
     }
 
-    /** Why no plan makes these changes. */
+    /** Returns the warnings that explain why no plan makes these changes. */
     static List<Warning> warnings(List<ServerChange> servers) {
         var warnings = new ArrayList<Warning>();
         List<ServerName> lost = affectedServers(servers, KEY_LOST);
@@ -89,6 +91,6 @@ final class EncryptionChanges {
     private static Judged keyChange(String kind, How how) {
         return new Judged(
                 new SettingChange(kind, kind, how, "(the key in use)", ""),
-                new ReloadTable.Verdict(false, "the store is unreadable without its key"));
+                new ReloadTable.Verdict(/* reloads= */ false, "the store is unreadable without its key"));
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Whether a running server has the configuration that a topology compiles to. The version of nats-server is not compared.
+ * Whether a running server has the configuration that a topology compiles to. Versions are not compared.
  *
  * @param difference the change that would give the server that configuration, as far as the server reports it
  */
@@ -42,7 +42,7 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
         return matches;
     }
 
-    /** The differences in settings that the server reports. */
+    /** Returns the differences in the settings that the server reports. */
     public List<SettingChange> reportedDifferences() {
         return difference.settings().stream()
                 .map(Judged::change)

@@ -15,11 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a change of the topology means for one server.
  *
- * @param cluster the cluster that it belongs to
- * @param settings the settings that differ, with what a running server does about each; those of the accounts are not
- * among them, since all servers share them
- * @param accountsChange whether accounts change as well
- * @param former the server that it seems to be under a new name; null if it is none
+ * @param cluster the name of its cluster
+ * @param settings the settings that differ, except for those of accounts, which all servers share
+ * @param accountsChange whether the settings of accounts change too
+ * @param former the server of which it seems to be a new name; null if there is none
  */
 public record ServerChange(
         ServerName name,
@@ -28,7 +27,7 @@ public record ServerChange(
         List<Judged> settings,
         boolean accountsChange,
         @Nullable Former former) {
-    /** The setting that no running cluster can change: servers take it by a reload, and then belong to another Raft group. */
+    /** No running cluster can change this setting: servers reload it, and then belong to other Raft groups. */
     private static final String CLUSTER_NAME = "cluster.name";
 
     /**
@@ -36,11 +35,11 @@ public record ServerChange(
      *
      * @param name its old name
      * @param sameAddress whether both have the same address, so that they cannot run at the same time
-     * @param reason why stretchc takes it for the same server
+     * @param reason the evidence that both are the same server, for display
      */
     public record Former(ServerName name, boolean sameAddress, String reason) {}
 
-    /** What is to be done with a server. */
+    /** What must be done with a server. From {@code NONE} to {@code IMPOSSIBLE}, the order is by disruption. */
     public enum Effect {
         @JsonProperty("none")
         NONE,
@@ -58,65 +57,67 @@ public record ServerChange(
         @JsonProperty("gone")
         GONE;
 
-        /** The name that messages use. */
+        /** Returns the name that messages use. */
         public String title() {
             return this == NONE ? "nothing" : JsonResult.word(this);
         }
     }
 
-    /** A setting that differs, and what a running server does about it. */
+    /** A setting that differs, and whether a running server can reload it. */
     public record Judged(SettingChange change, ReloadTable.Verdict verdict) {
-        /** Another release. */
         static Judged versionChange(ServerVersion before, ServerVersion after) {
             return new Judged(
                     SettingChange.changed("server_version", before.toString(), after.toString()),
-                    new ReloadTable.Verdict(false, "another program"));
+                    new ReloadTable.Verdict(/* reloads= */ false, "another program"));
         }
 
-        /** Looks up what a server of this release does about each of these. */
         static List<Judged> classifyAll(
                 List<SettingChange> changes, ReloadTable reloads, @Nullable ServerVersion version) {
             return changes.stream().map(c -> classify(c, reloads, version)).toList();
         }
 
-        /** Looks up what a server of this release does. */
+        /** Looks up whether a server of this version can reload a setting. */
         static Judged classify(SettingChange change, ReloadTable reloads, @Nullable ServerVersion version) {
             if (!change.kind().equals(CLUSTER_NAME)) {
                 return new Judged(
                         change, reloads.verdict(change.kind(), change.how().word(), version));
             }
             String basis = renamesCluster(change) ? "must never change" : "used from the next start on";
-            return new Judged(change, new ReloadTable.Verdict(false, basis));
+            return new Judged(change, new ReloadTable.Verdict(/* reloads= */ false, basis));
         }
     }
 
     /**
-     * Returns whether a cluster gets another name. A cluster without a name has no JetStream. Its servers can get one, each
-     * in turn, and stay connected; they use it from their next start on (2.10.27, 2.15.3).
+     * Returns whether a named cluster gets another name. A cluster without a name has no JetStream. Its servers can get
+     * one in turn and stay connected; they use it from their next start on (2.10.27, 2.15.3).
      */
     private static boolean renamesCluster(SettingChange change) {
         return change.kind().equals(CLUSTER_NAME) && change.how() != SettingChange.How.ADDED;
     }
 
-    /** A server that comes or goes. */
+    /** Creates the change of a server that is added or removed. */
     static ServerChange membershipChange(ServerName name, String cluster, Effect effect) {
-        return new ServerChange(name, cluster, effect, List.of(), false, null);
+        return new ServerChange(name, cluster, effect, List.of(), /* accountsChange= */ false, null);
     }
 
-    /** A server that stays; the settings of the accounts that change count, too. */
+    /** Creates the change of a server that stays, from its own changed settings and those of the accounts. */
     static ServerChange ofSettings(ServerName name, String cluster, List<Judged> settings, List<Judged> accounts) {
-        Effect effect = settings.isEmpty() && accounts.isEmpty()
-                ? Effect.NONE
-                : settings.stream().anyMatch(s -> renamesCluster(s.change()))
-                        ? Effect.IMPOSSIBLE
-                        : Stream.concat(settings.stream(), accounts.stream())
-                                        .allMatch(s -> s.verdict().reloads())
-                                ? Effect.RELOAD
-                                : Effect.RESTART;
-        return new ServerChange(name, cluster, effect, settings, !accounts.isEmpty(), null);
+        return new ServerChange(name, cluster, effectOf(settings, accounts), settings, !accounts.isEmpty(), null);
     }
 
-    /** The same server with one more setting that a reload changes. */
+    private static Effect effectOf(List<Judged> settings, List<Judged> accounts) {
+        if (settings.isEmpty() && accounts.isEmpty()) {
+            return Effect.NONE;
+        }
+        if (settings.stream().anyMatch(setting -> renamesCluster(setting.change()))) {
+            return Effect.IMPOSSIBLE;
+        }
+        boolean canReload = Stream.concat(settings.stream(), accounts.stream())
+                .allMatch(setting -> setting.verdict().reloads());
+        return canReload ? Effect.RELOAD : Effect.RESTART;
+    }
+
+    /** Adds a changed setting, and raises the effect to a reload or a restart if the setting needs it. */
     ServerChange withSetting(Judged setting) {
         Effect required = setting.verdict().reloads() ? Effect.RELOAD : Effect.RESTART;
         Effect combined = effect == Effect.NONE || effect == Effect.RELOAD ? required : effect;
@@ -124,12 +125,12 @@ public record ServerChange(
         return new ServerChange(name, cluster, combined, all, accountsChange, former);
     }
 
-    /** The former server whose address it takes, so that both cannot run at the same time; empty if there is none. */
+    /** Returns the former server whose address this one takes, so that both cannot run at the same time. */
     public Optional<ServerName> sharesAddressWith() {
         return Optional.ofNullable(former).filter(Former::sameAddress).map(Former::name);
     }
 
-    /** Returns whether it is the former server in its next generation: {@code us_1.1} after {@code us_1}. */
+    /** Returns whether this is the next generation of the former server: {@code us_1.1} after {@code us_1}. */
     boolean isNextGeneration() {
         return former != null && baseName(former.name()).equals(baseName(name));
     }
@@ -139,8 +140,8 @@ public record ServerChange(
     }
 
     /**
-     * Returns whether only the list of routes changes. A server that reads a shorter list again closes the routes that it no
-     * longer has, although they may lead to servers that run (2.9.25 to 2.15.3). So this change must wait until those are gone.
+     * Returns whether only the list of routes changes. A server that reloads a shorter list closes the dropped routes,
+     * even to running servers (2.9.25 to 2.15.3), so this change must wait until those have left.
      */
     public boolean changesOnlyRoutes() {
         return effect == Effect.RELOAD
@@ -153,7 +154,7 @@ public record ServerChange(
         return settings.stream().anyMatch(s -> s.change().kind().equals(kind));
     }
 
-    /** The settings that the effect rests on. */
+    /** Returns the settings that cause the effect, by name. */
     public List<Judged> deciding() {
         return settings.stream()
                 .filter(s -> effect != Effect.RESTART || !s.verdict().reloads())

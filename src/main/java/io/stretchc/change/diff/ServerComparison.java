@@ -32,9 +32,9 @@ final class ServerComparison {
     private final ReloadTable reloads;
     private final ClusterModel before;
     private final ClusterModel after;
-    /** The settings of the accounts that differ. */
+    /** The changed settings of the accounts. */
     final List<Judged> accountChanges;
-    /** The environment variables of the accounts, before and after. */
+    /** The environment variables that the accounts use, before or after the change. */
     private final SortedSet<String> accountVariables;
 
     ServerComparison(ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after) {
@@ -52,18 +52,18 @@ final class ServerComparison {
     }
 
     /**
-     * The environment variables that a configuration takes values from, and that running servers may lack. Those of one that
-     * includes a file are defined there.
+     * Returns a change for each environment variable that a configuration newly uses, which running servers may lack.
+     * The variables of a configuration with an include are defined in the included file.
      */
     static List<Judged> newVariables(ConfBlock now, Set<String> known) {
-        var restart = new ReloadTable.Verdict(false, "a server reads its environment when it starts");
+        var restart = new ReloadTable.Verdict(/* reloads= */ false, "a server reads its environment when it starts");
         return SettingChanges.variables(now).stream()
                 .filter(v -> !known.contains(v) && !now.containsKey("include"))
                 .map(v -> new Judged(new SettingChange("environment", "environment", How.ADDED, "", v), restart))
                 .toList();
     }
 
-    /** The servers after the change, then those that are gone. */
+    /** Returns the changes of the servers of the new topology, followed by the removed servers. */
     List<ServerChange> servers() {
         Map<ServerName, String> old = compiler.texts(before);
         var changes = new ArrayList<ServerChange>();
@@ -79,7 +79,7 @@ final class ServerComparison {
                 renamed.add(former.name());
             }
             Effect effect = former == null ? Effect.NEW : Effect.RENAMED;
-            changes.add(new ServerChange(name, after.name(), effect, List.of(), false, former));
+            changes.add(new ServerChange(name, after.name(), effect, List.of(), /* accountsChange= */ false, former));
         });
         old.keySet().stream()
                 .filter(server -> after.server(server).isEmpty() && !renamed.contains(server))
@@ -87,7 +87,7 @@ final class ServerComparison {
         return changes;
     }
 
-    /** The number of configurations that differ and that no running server uses. */
+    /** Returns the number of configurations of standby servers that differ. */
     int countChangedStandbys() {
         Map<String, String> old = standbyConfigurations(before);
         Map<String, String> now = standbyConfigurations(after);
@@ -127,7 +127,10 @@ final class ServerComparison {
         return ServerChange.ofSettings(name, after.name(), settings, accountChanges);
     }
 
-    /** The server that a new one seems to be under its former name. */
+    /**
+     * Returns the removed server of which an added one seems to be a new name: the one with its address, or else the
+     * only one that leaves a site that it alone joins.
+     */
     private @Nullable Former findFormerName(ServerModel added, List<ServerName> alreadyRenamed) {
         List<ServerModel> removed = before.servers().stream()
                 .filter(server -> !alreadyRenamed.contains(server.name())
@@ -136,7 +139,8 @@ final class ServerComparison {
         HostPort address = added.client();
         for (ServerModel server : removed) {
             if (address.equals(server.client())) {
-                return new Former(server.name(), true, "both have the address " + Messages.of(address));
+                return new Former(
+                        server.name(), /* sameAddress= */ true, "both have the address " + Messages.of(address));
             }
         }
         List<ServerModel> removedInSite = removed.stream()
@@ -150,6 +154,6 @@ final class ServerComparison {
             return null;
         }
         String evidence = "one server of the site " + Messages.of(added.site()) + " goes, and one comes";
-        return new Former(removedInSite.get(0).name(), false, evidence);
+        return new Former(removedInSite.get(0).name(), /* sameAddress= */ false, evidence);
     }
 }

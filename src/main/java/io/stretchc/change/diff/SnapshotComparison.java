@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares a snapshot with a topology. Of a configuration a snapshot has the digest and the settings that the server
- * reported; if only the digest differs, it is not known which setting does, and the server is to be restarted.
+ * Compares the servers in a snapshot with a topology. A snapshot has the digest of each configuration and the settings
+ * that the server reported. If only the digest differs, the changed setting is unknown, and the server must restart.
  */
 final class SnapshotComparison {
     /** The name of the change that stands for a different digest. */
@@ -41,7 +41,11 @@ final class SnapshotComparison {
     private final List<ServerName> partiallyCompared = new ArrayList<>();
     private final List<Warning> variableWarnings = new ArrayList<>();
 
-    /** Compares with a topology whose file declares this release; {@code after} may have the one that a lab runs. */
+    /**
+     * Creates a comparison.
+     *
+     * @param declaredVersion the version in the topology file, which a lab need not run; null to ignore versions
+     */
     SnapshotComparison(
             TopologyComparison comparison,
             ClusterSnapshot snapshot,
@@ -53,7 +57,7 @@ final class SnapshotComparison {
         this.declaredVersion = declaredVersion;
     }
 
-    /** The servers of the backbone, then those that are gone. */
+    /** Returns the changes of the backbone's servers, followed by the servers that run but are not declared. */
     List<ServerChange> servers() {
         ClusterModel cluster = after.backbone();
         String accounts = comparison.compiler().accounts(cluster).text();
@@ -80,8 +84,8 @@ final class SnapshotComparison {
     }
 
     /**
-     * The changes between the topology that the servers run and the new one, with what is seen besides: other releases, tags
-     * that a server got since, as by an evacuation, and members that the topology does not have.
+     * Adds to the changes between two topologies what only the snapshot shows: other versions, tags that a server got
+     * since, as in a drain, and undeclared servers.
      */
     List<ServerChange> addObservedDifferences(List<ServerChange> changes) {
         return withUndeclaredMembers(changes.stream()
@@ -107,14 +111,12 @@ final class SnapshotComparison {
         return change.withSetting(Judged.classify(tags, comparison.reloads(), state.version()));
     }
 
-    /** The release of a server, if it is not the declared one. */
     private Optional<Judged> findVersionChange(ServerState state) {
         return declaredVersion == null || declaredVersion.equals(state.version())
                 ? Optional.empty()
                 : Optional.of(Judged.versionChange(state.version(), declaredVersion));
     }
 
-    /** Adds the members that the topology does not have. */
     private List<ServerChange> withUndeclaredMembers(List<ServerChange> changes) {
         var all = new ArrayList<>(changes);
         snapshot.members().stream()
@@ -145,7 +147,8 @@ final class SnapshotComparison {
             } else {
                 settings.add(new Judged(
                         SettingChange.changed(DIGEST, runningDigest, digest),
-                        new ReloadTable.Verdict(false, "the snapshot does not say which setting differs")));
+                        new ReloadTable.Verdict(
+                                /* reloads= */ false, "the snapshot does not say which setting differs")));
                 EncryptionChanges.unverified(compiled).ifPresent(settings::add);
             }
         }
@@ -157,14 +160,14 @@ final class SnapshotComparison {
         return ConfigDigest.of(text, accounts, comparison.environment()).orElse(null);
     }
 
-    /** The addresses of the routes that a server does not have yet, which it may learn from the others. */
+    /** Returns the compiled routes that a server does not report yet; it may have learned them from other servers. */
     private static List<String> missingRoutes(ServerConf reported, ConfBlock compiled) {
         var routes = new ArrayList<>(ServerConf.reported(compiled).routes());
         routes.removeAll(reported.routes());
         return routes;
     }
 
-    /** A compiled configuration, in which each route has a line of its own, without these. */
+    /** Removes routes from the text of a compiled configuration, in which each has a line of its own. */
     private static String withoutRoutes(List<String> routes, String text) {
         return text.lines()
                 .filter(line ->
@@ -172,7 +175,7 @@ final class SnapshotComparison {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** The settings that the server reported. Without a report only its tags and its domain are known. */
+    /** Returns the settings that a server reported. Without a report, only its tags and its domain are known. */
     private static ServerConf reportedConfiguration(ServerState state, ConfBlock compiled) {
         String settings = state.now().settings();
         if (settings != null) {
@@ -189,12 +192,12 @@ final class SnapshotComparison {
         return ServerConf.reported(known);
     }
 
-    /** Returns whether only the reported settings of a server were compared; to be asked after {@link #servers}. */
+    /** Returns whether only the reported settings of a server were compared. Call it after {@link #servers}. */
     boolean isPartial(ServerName server) {
         return partiallyCompared.contains(server);
     }
 
-    /** What the snapshot cannot tell; to be asked after {@link #servers}. */
+    /** Returns the warnings about what could not be compared. Call it after {@link #servers}. */
     List<Warning> warnings() {
         var warnings = new ArrayList<>(variableWarnings);
         if (!partiallyCompared.isEmpty()) {

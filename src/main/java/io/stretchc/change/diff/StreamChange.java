@@ -10,13 +10,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a change of the topology means for a stream.
  *
- * @param replicas number of replicas before and after
- * @param leaving servers that may hold it before but not after; with a snapshot, those of them that hold it
- * @param move the sites that it leaves and those where it can be from then on; null if it stays in all its sites
- * @param copies number of copies to make; without a snapshot the greatest possible number
- * @param bytes size of these copies; 0 without a snapshot
- * @param observed whether it is known from a snapshot where the stream is
- * @param settings the settings of the stream that differ, but for its replicas and tags
+ * @param leaving the servers that could host it before but not after; with a snapshot, only those that do host it
+ * @param move the sites that it leaves and those that can host it afterwards; null if it stays in its sites
+ * @param copies the number of replicas to create; without a snapshot, the greatest possible number
+ * @param bytes the total size of these replicas; 0 without a snapshot
+ * @param observed whether its peers are known from a snapshot
+ * @param settings the settings that differ, except for the number of replicas
  */
 public record StreamChange(
         @JsonProperty("account") String account,
@@ -29,11 +28,11 @@ public record StreamChange(
         @JsonProperty("bytes") long bytes,
         @JsonProperty("observed") boolean observed,
         @JsonProperty("settings") List<SettingChange> settings) {
-    /** What becomes of a stream. */
+    /** Whether a stream is added, removed or changed. */
     public enum Kind {
         @JsonProperty("new")
         NEW,
-        /** No longer declared; only a person deletes a stream. */
+        /** The stream is no longer declared. Only the operator deletes a stream. */
         @JsonProperty("gone")
         GONE,
         @JsonProperty("changed")
@@ -50,7 +49,6 @@ public record StreamChange(
             @JsonProperty("before") int before,
             @JsonProperty("after") int after) {}
 
-    /** Returns whether anything changes. */
     boolean hasDifference() {
         return kind != Kind.CHANGED
                 || !settings.isEmpty()

@@ -36,17 +36,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the streams, and where they can be, before and after a change. */
+/** Compares the settings and the possible servers of streams before and after a change. */
 final class StreamComparison {
     private final @Nullable ResolvedTopology before;
     private final ResolvedTopology after;
     private final @Nullable ClusterSnapshot snapshot;
 
-    /** The servers that leave the cluster. */
     private final Set<ServerName> removedServers = new HashSet<>();
 
     /**
-     * A comparison.
+     * Creates a comparison. At least one of the previous topology and the snapshot must be given.
      *
      * @param before the topology before the change; null if only the observed cluster is known
      * @param snapshot the cluster before the change; null if it was not observed
@@ -62,8 +61,8 @@ final class StreamComparison {
     }
 
     /**
-     * The streams for which something changes, in the order of the topology, then those that are gone, then those that no
-     * topology declares and that must leave a server.
+     * Returns the declared streams that change, in the order of the topology; then those that are no longer declared;
+     * then the undeclared ones that must leave a server.
      */
     List<StreamChange> streams() {
         Map<StreamId, StreamSpec> old = before == null ? Map.of() : streamsById(before);
@@ -79,7 +78,8 @@ final class StreamComparison {
             StreamSpec oldSpec = old.get(id);
             StreamState state = states.get(id);
             Group to = Objects.requireNonNull(newGroups.get(id));
-            if (before == null ? state == null : oldSpec == null) {
+            boolean isNew = before == null ? state == null : oldSpec == null;
+            if (isNew) {
                 changes.add(addedOrRemoved(id, Kind.NEW, new Replicas(0, stream.replicas())));
             } else if (oldSpec == null) {
                 List<SettingChange> settings = liveDifferences(Objects.requireNonNull(state), stream);
@@ -109,7 +109,7 @@ final class StreamComparison {
         return changes;
     }
 
-    /** The streams that must leave a server. The tags in the configuration of such a stream say on which servers it can be. */
+    /** Returns the undeclared streams that must leave a server, judged by the tags in their observed configuration. */
     private Stream<StreamChange> changesOfUndeclared(Collection<StreamState> streams) {
         var from = new HashMap<List<String>, Set<ServerName>>();
         var to = new HashMap<List<String>, Set<ServerName>>();
@@ -126,7 +126,7 @@ final class StreamComparison {
                 .filter(c -> !c.leaving().isEmpty());
     }
 
-    /** These servers, and all that leave the cluster: every stream must leave those, even one that was out of place. */
+    /** Adds the servers that leave the cluster, which every stream must leave, even one that was misplaced. */
     private Set<ServerName> withRemovedServers(Set<ServerName> servers) {
         var all = new HashSet<>(servers);
         all.addAll(removedServers);
@@ -138,10 +138,11 @@ final class StreamComparison {
     }
 
     private static StreamChange addedOrRemoved(StreamId id, Kind kind, Replicas replicas) {
-        return new StreamChange(id.account(), id.name(), kind, replicas, List.of(), null, 0, 0, false, List.of());
+        return new StreamChange(
+                id.account(), id.name(), kind, replicas, List.of(), null, 0, 0, /* observed= */ false, List.of());
     }
 
-    /** The change of a stream of which only the possible places are known. */
+    /** Returns the change of a stream whose peers are unknown, for its worst possible placement. */
     private StreamChange declaredChange(
             StreamSpec oldSpec, StreamSpec stream, Group from, Group to, List<SettingChange> settings) {
         Set<ServerName> kept = to.servers();
@@ -154,16 +155,25 @@ final class StreamComparison {
                 Objects.requireNonNull(before).backbone().sites(leaving),
                 after.backbone().sites(kept));
         return new StreamChange(
-                from.account(), from.name(), Kind.CHANGED, replicas, leaving, move, copies, 0, false, settings);
+                from.account(),
+                from.name(),
+                Kind.CHANGED,
+                replicas,
+                leaving,
+                move,
+                copies,
+                0,
+                /* observed= */ false,
+                settings);
     }
 
     /**
-     * The change of a stream of which it is known where it is.
+     * Returns the change of a stream whose peers were observed.
      *
-     * @param replicas the number of replicas that it is to have
-     * @param from the servers that could hold it before the change, and those that leave the cluster; null for all
-     * servers that hold it. A replica on any other server was out of place before the change, and is not counted
-     * @param kept the servers that can hold it from now on
+     * @param replicas the number of replicas after the change
+     * @param from the servers that could host it before the change, and those that leave the cluster; null for all of
+     *     its peers. A replica on any other server was already misplaced, and is not counted
+     * @param kept the servers that can host it after the change
      */
     private StreamChange observedChange(
             StreamState state,
@@ -190,7 +200,7 @@ final class StreamComparison {
                 move,
                 copies,
                 bytes,
-                true,
+                /* observed= */ true,
                 settings);
     }
 
@@ -198,7 +208,7 @@ final class StreamComparison {
         return from.isEmpty() || to.isEmpty() || to.stream().anyMatch(from::contains) ? null : new Move(from, to);
     }
 
-    /** The differences to a stream that was observed. Without a declared placement, it keeps the one that it has. */
+    /** Returns the differences from an observed stream. Without a declared placement, it keeps its own. */
     private List<SettingChange> liveDifferences(StreamState state, StreamSpec stream) {
         var changes = new ArrayList<>(details(StreamEdit.changes(state.config().json(), stream, List.of())));
         List<String> tags = after.source().tags(stream);
@@ -209,7 +219,7 @@ final class StreamComparison {
         return changes;
     }
 
-    /** The changes between two declarations. If the stream was observed, its live values count, as they do in a plan. */
+    /** Returns the changes between two declarations. The values of an observed stream count, as they do in a plan. */
     private List<SettingChange> settingChanges(StreamSpec oldSpec, StreamSpec stream, @Nullable StreamState state) {
         ResolvedTopology old = Objects.requireNonNull(before);
         List<StreamSettingChange> edits = state == null || !state.config().isKnown()

@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams that a change would make nats-server delete or hide.
+ * Streams that a change would make nats-server delete or stop serving.
  *
  * @param sentence what happens to which streams
  * @param remedy how to make the change without losing them
  */
 public record StreamsAtRisk(String sentence, String remedy) {
-    /** What a change of the topology does to streams that may be there. */
+    /** Returns the risks of a change between two topologies, for any streams that may exist. */
     static List<StreamsAtRisk> of(ResolvedTopology before, ResolvedTopology after, List<ServerChange> servers) {
         if (before.backbone().voters().isEmpty()) {
             return List.of();
@@ -41,7 +41,7 @@ public record StreamsAtRisk(String sentence, String remedy) {
         return of(servers, accounts, after, (server, scope) -> scope != AffectedServers.OVER_LIMIT);
     }
 
-    /** What a change does to the streams that were seen. */
+    /** Returns the risks of a change for the observed streams. */
     public static List<StreamsAtRisk> of(ClusterSnapshot snapshot, ResolvedTopology after, List<ServerChange> servers) {
         boolean reconfiguresServers = servers.stream()
                 .anyMatch(s -> s.effect() == ServerChange.Effect.RELOAD || s.effect() == ServerChange.Effect.RESTART);
@@ -103,7 +103,10 @@ public record StreamsAtRisk(String sentence, String remedy) {
         return limit != null && used > limit.count();
     }
 
-    /** Returns whether clients of the account reach its streams. Without other accounts with JetStream, the global one has it. */
+    /**
+     * Returns whether clients of an account can reach its streams. The global account has JetStream only if no other
+     * account does.
+     */
     private static boolean servesAccount(Topology topology, String account) {
         List<String> served = topology.access().accounts().stream()
                 .filter(a -> !a.system() && a.jetstream().enabled())

@@ -19,10 +19,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares two topologies by what comes out of them: configurations, places of streams, and losses that are survived.
+ * Compares topologies, snapshots and configuration files by their results: compiled configurations, placement of
+ * streams, and the losses that the cluster survives.
  *
- * @param survival what a topology survives
- * @param environment the value of an environment variable; null if it is not set
+ * @param survival returns what a topology survives
+ * @param environment returns the value of an environment variable; null if it is not set
  */
 public record TopologyComparison(
         ConfigCompiler compiler,
@@ -84,7 +85,7 @@ public record TopologyComparison(
         return new ServerComparison(compiler, reloads, before.backbone(), after.backbone()).servers();
     }
 
-    /** The servers of leaf clusters that both topologies have and that must change; no plan does that. */
+    /** Returns the servers that must change in the leaf clusters of both topologies. No plan changes those. */
     public List<ServerName> changedLeafServers(ResolvedTopology before, ResolvedTopology after) {
         var changed = new ArrayList<ServerName>();
         for (ClusterModel cluster : after.leafClusters()) {
@@ -99,7 +100,7 @@ public record TopologyComparison(
         return changed;
     }
 
-    /** Says why servers cannot take these changes one after another; empty if they can. */
+    /** Returns why servers cannot take these changes one at a time; empty if they can. */
     public static List<String> findRolloutObstacles(List<ServerChange> servers) {
         return Stream.concat(
                         ChangeWarnings.routeWarnings(servers).stream(), EncryptionChanges.warnings(servers).stream())
@@ -107,17 +108,17 @@ public record TopologyComparison(
                 .toList();
     }
 
-    /** Compares the servers of the backbone as they were seen with a topology. */
+    /** Compares the observed servers of the backbone with a topology. */
     public List<ServerChange> servers(ClusterSnapshot snapshot, ResolvedTopology after) {
         return new SnapshotComparison(this, snapshot, after, after.backbone().version()).servers();
     }
 
     /**
-     * Compares the cluster as it was seen with a topology.
+     * Compares an observed cluster with a topology.
      *
-     * @param before the topology that the servers run; null if only what they report of it is known
-     * @param declared the release that the file of the topology declares, which a lab need not run; null if none
-     * @param survivalBefore what the cluster survives as it was seen
+     * @param before the topology that the servers run; null if only their reports are known
+     * @param declared the version in the topology file, which a lab need not run; null if there is none
+     * @param survivalBefore what the observed cluster survives
      */
     public TopologyDiff of(
             ClusterSnapshot snapshot,
@@ -146,15 +147,18 @@ public record TopologyComparison(
     }
 
     /**
-     * Compares the configurations that servers run with and a topology.
+     * Compares the configurations that servers run with a topology.
      *
      * @param running the configurations of all servers, or of one, which is then compared alone
      */
     public TopologyDiff of(List<ServerConf> running, ResolvedTopology after) {
         var comparison = new ConfComparison(compiler, reloads, environment);
-        List<ServerChange> servers = comparison.servers(running, after, s -> s.role() == Role.SERVER, true).stream()
-                .filter(s -> running.size() > 1 || s.effect() != Effect.NEW)
-                .toList();
+        List<ServerChange> servers =
+                comparison
+                        .servers(running, after, s -> s.role() == Role.SERVER, /* includeRequirements= */ true)
+                        .stream()
+                        .filter(s -> running.size() > 1 || s.effect() != Effect.NEW)
+                        .toList();
         SurvivalTable survivalAfter = survival.apply(after);
         ServerVersion runningVersion = after.backbone().version();
         return new TopologyDiff(

@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a change of the topology means.
+ * What a change of the topology means for servers, accounts, streams and fault tolerance.
  *
- * @param cluster its name after the change
- * @param running the release that runs before the change; null if the topology names none
- * @param servers all servers, of leaf clusters too
- * @param reserves number of configurations of servers that do not run which differ
- * @param accounts the settings of accounts that differ, with what a running server does about each
- * @param streams the streams for which something changes
+ * @param cluster the name of the cluster after the change
+ * @param running the version that runs before the change; null if it is unknown
+ * @param servers all servers, including those of leaf clusters
+ * @param reserves the number of configurations of standby servers that differ
+ * @param accounts the changed settings of accounts, by cluster
+ * @param streams the streams that change
  * @param before what the cluster survives before the change
  * @param after what it survives after the change
  */
@@ -32,10 +32,10 @@ public record TopologyDiff(
         SurvivalTable before,
         SurvivalTable after,
         List<Warning> warnings) {
-    /** The settings of the accounts of one cluster that differ. */
+    /** The changed settings of the accounts of one cluster. */
     public record Accounts(String cluster, List<ServerChange.Judged> settings) {}
 
-    /** The same with a warning for each finding that the topology did not have before. */
+    /** Adds a warning for each finding that the topology did not have before. */
     public TopologyDiff with(List<Diagnostic> findings, List<Diagnostic> previousFindings) {
         Set<String> known =
                 previousFindings.stream().map(f -> f.code() + f.message()).collect(Collectors.toSet());
@@ -46,7 +46,7 @@ public record TopologyDiff(
                         .map(f -> new Warning(Warning.Kind.FINDING, f.code() + ": " + f.message() + " " + f.fix())));
     }
 
-    /** The same where these servers do not answer: whether they are as declared is not known. */
+    /** Leaves out unreachable servers, which cannot be compared, and warns of them. */
     public TopologyDiff without(List<ServerName> unreachable) {
         if (unreachable.isEmpty()) {
             return this;
@@ -62,7 +62,7 @@ public record TopologyDiff(
         return new TopologyDiff(cluster, running, others, reserves, accounts, streams, before, after, all);
     }
 
-    /** The faults that a reader must know even if nothing differs. */
+    /** Returns the warnings about files and variables, which matter even if nothing differs. */
     public List<String> faults() {
         return warnings.stream()
                 .filter(w -> w.kind() == Warning.Kind.VARIABLE || w.kind() == Warning.Kind.FILES)
@@ -70,7 +70,6 @@ public record TopologyDiff(
                 .toList();
     }
 
-    /** Returns whether anything differs. */
     public boolean different() {
         return reserves > 0
                 || !accounts.isEmpty()

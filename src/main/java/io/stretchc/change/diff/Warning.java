@@ -9,20 +9,20 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Something that a reviewer must know before the change is applied.
+ * Something that a reviewer must know before a change is applied.
  *
- * @param text sentences: what happens, and what to do
+ * @param text what happens, and what to do about it
  */
 public record Warning(
         @JsonProperty("kind") Kind kind,
         @JsonProperty("text") String text) {
-    /** A warning with values in its places, as in {@link Messages#text}. */
+    /** Creates a warning from a template, which is filled in by {@link Messages#text}. */
     @FormatMethod
     static Warning of(Kind kind, @FormatString String text, Object... values) {
         return new Warning(kind, Messages.text(text, values));
     }
 
-    /** Names the files with secrets that servers read only after a change; empty if there are none. */
+    /** Warns of the files with secrets that only the new configurations include; empty if there are none. */
     public static Optional<Warning> ofNewSecretFiles(ClusterModel before, ClusterModel after) {
         SortedSet<String> files = after.secrets();
         files.removeAll(before.secrets());
@@ -33,7 +33,7 @@ public record Warning(
 
     /** The kinds of warnings, in the order in which they are listed. */
     public enum Kind {
-        /** nats-server deletes streams that are there, or no longer serves them. */
+        /** nats-server would delete existing streams, or no longer serve them. */
         @JsonProperty("streams")
         STREAMS,
         @JsonProperty("cluster_name")
@@ -46,14 +46,14 @@ public record Warning(
         RELEASE,
         @JsonProperty("membership")
         MEMBERSHIP,
-        /** Servers with the old and with the new settings would refuse each other's routes, so no plan changes them at once. */
+        /** Servers with the old and the new settings would refuse each other's routes, so no plan makes the change. */
         @JsonProperty("routes")
         ROUTES,
         @JsonProperty("addresses")
         ADDRESSES,
         @JsonProperty("limits")
         LIMITS,
-        /** `validate` finds something that it did not find before. */
+        /** {@code validate} has a finding that it did not have before. */
         @JsonProperty("finding")
         FINDING,
         /** The new configurations read files that the servers did not read before. */
@@ -66,7 +66,7 @@ public record Warning(
         @JsonProperty("unseen")
         UNSEEN;
 
-        /** Returns whether it tells of a change. */
+        /** Returns whether a warning of this kind means that something differs. */
         boolean isDifference() {
             return this != FILES && this != VARIABLE && this != UNSEEN;
         }

@@ -1,3 +1,6 @@
-/** What a change of the topology means for the servers, the streams and the losses that the cluster survives. */
+/**
+ * Compares a topology with an earlier one, with a running cluster or with configuration files, and reports what the
+ * change means for servers, streams and fault tolerance. Start at {@link TopologyComparison}.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.change.diff;

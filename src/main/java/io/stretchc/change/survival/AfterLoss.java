@@ -25,17 +25,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The snapshot that {@code observe} would take after a loss, from which the way back can be planned beforehand. */
+/** Builds the snapshot that {@code observe} would take after a loss, so that a recovery can be planned in advance. */
 public final class AfterLoss {
     private static final Duration TIME_SINCE_LOSS = Duration.ofMinutes(5);
 
     private AfterLoss() {}
 
     /**
-     * The declared cluster after a loss. Each declared stream has as many of its replicas on lost servers as its
-     * placement allows.
+     * Returns the declared cluster after a loss. Each declared stream has as many of its replicas on lost servers as
+     * its placement allows.
      *
-     * @param version the release that all servers run
+     * @param version the version that all servers run
      */
     public static ClusterSnapshot declared(ResolvedTopology topology, ServerVersion version, Set<ServerName> lost) {
         ClusterModel cluster = topology.backbone();
@@ -52,7 +52,7 @@ public final class AfterLoss {
                 new ClusterSnapshot(cluster.name(), cluster.domain(), servers, meta, streams, List.of()), lost);
     }
 
-    /** An observed cluster after a loss. */
+    /** Returns an observed cluster after a loss. */
     public static ClusterSnapshot ofObservedCluster(ClusterSnapshot snapshot, Set<ServerName> lost) {
         ClusterSnapshot before =
                 snapshot.replacing((group, m) -> m.name() == null || lost.contains(m.name()) ? asOffline(m) : m);
@@ -108,11 +108,14 @@ public final class AfterLoss {
         return now == null || lost.contains(now.leader()) || !hasQuorum ? null : now;
     }
 
-    /** The leader of a group after a loss: the same, or the first that is left; null without a majority. */
+    /** Returns the previous leader if it survives, or else the first survivor; null without a quorum. */
     private static @Nullable ServerName leaderAfterLoss(
             List<Member> members, int size, @Nullable ServerName before, Set<ServerName> lost) {
         List<ServerName> alive = survivors(members, lost);
-        return before == null || alive.size() < Quorum.of(size) ? null : alive.contains(before) ? before : alive.get(0);
+        if (before == null || alive.size() < Quorum.of(size)) {
+            return null;
+        }
+        return alive.contains(before) ? before : alive.get(0);
     }
 
     private static List<ServerName> survivors(List<Member> members, Set<ServerName> lost) {
@@ -123,7 +126,8 @@ public final class AfterLoss {
     }
 
     private static Member asOffline(Member member) {
-        var now = new Member.Now(false, true, member.now().lag(), TIME_SINCE_LOSS);
+        var now = new Member.Now(
+                /* current= */ false, /* offline= */ true, member.now().lag(), TIME_SINCE_LOSS);
         return new Member(member.name(), member.peer(), now);
     }
 
@@ -139,7 +143,7 @@ public final class AfterLoss {
     private static ServerState healthyServer(ServerModel server, ClusterModel cluster, ServerVersion version) {
         ServerName name = server.name();
         List<String> tags = server.tags().stream().map(Tag::fold).toList();
-        var view = server.votes() ? new ServerState.MetaView(null, 0, 0, false) : null;
+        var view = server.votes() ? new ServerState.MetaView(null, 0, 0, /* rescue= */ false) : null;
         var now = new ServerState.Now(name.text(), "2026-01-01T00:00:00Z", null, view, 0, 0);
         var state = server.votes() ? ServerState.JetStream.ENABLED : ServerState.JetStream.DISABLED;
         return new ServerState(
@@ -160,7 +164,7 @@ public final class AfterLoss {
                 spec.account().text(), spec.name().text(), config, currentMembers(replicas), List.of(), now);
     }
 
-    /** The replicas of a stream, of which as many as possible are on lost servers. */
+    /** Chooses the peers of a stream so that as many as possible are on lost servers. */
     private static List<ServerName> worstCasePeers(List<Set<ServerName>> slots, int replicas, Set<ServerName> lost) {
         return slots.stream()
                 .map(p -> p.stream()
@@ -174,7 +178,8 @@ public final class AfterLoss {
 
     private static List<Member> currentMembers(Collection<ServerName> servers) {
         return servers.stream()
-                .map(s -> new Member(s, s.peerId(), new Member.Now(true, false, 0, Duration.ZERO)))
+                .map(s -> new Member(
+                        s, s.peerId(), new Member.Now(/* current= */ true, /* offline= */ false, 0, Duration.ZERO)))
                 .toList();
     }
 }

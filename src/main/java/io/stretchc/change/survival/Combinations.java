@@ -3,18 +3,18 @@ package io.stretchc.change.survival;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/** Subsets of a given size, in lexicographic order. */
+/** Enumerates the subsets of a given size, in lexicographic order. */
 final class Combinations {
     private Combinations() {}
 
-    /** The subsets of {@code 0 .. n-1} with {@code size} elements. */
+    /** Returns the subsets of {@code 0 .. n-1} with {@code size} elements. */
     static Stream<int[]> of(int n, int size) {
         int[] first = new int[size];
         Arrays.setAll(first, i -> i);
         return Stream.iterate(first, s -> next(s, n)).limit(count(n, size));
     }
 
-    /** The number of these subsets; {@link Long#MAX_VALUE} if it is larger than that. */
+    /** Returns the binomial coefficient; {@link Long#MAX_VALUE} if it overflows. */
     static long count(int n, int size) {
         long count = 1;
         for (int i = 1; i <= Math.min(size, n - size); i++) {
@@ -27,7 +27,7 @@ final class Combinations {
         return size > n ? 0 : count;
     }
 
-    /** The set after one that is not the last. */
+    /** Returns the successor of a subset, which must not be the last. */
     private static int[] next(int[] set, int n) {
         int[] next = set.clone();
         int i = set.length - 1;

@@ -8,13 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loss of any {@code count} servers at once, over all sets of them.
+ * The effect of losing any {@code count} servers at once, over all combinations.
  *
- * @param sets number of sets
- * @param metaStops number of sets whose loss stops the meta group
- * @param streamsStop number of sets whose loss stops a stream
- * @param streamsLost number of sets whose loss takes every copy of a stream
- * @param worst the first of the worst sets; null if no set harms anything
+ * @param sets the number of combinations
+ * @param metaStops the number of combinations that cost the meta group its quorum
+ * @param streamsStop the number of combinations that cost a stream its quorum
+ * @param streamsLost the number of combinations that take every replica of a stream
+ * @param worst the first of the worst combinations; null if none does any harm
  */
 public record Failures(
         @JsonProperty("servers") int count,
@@ -23,10 +23,10 @@ public record Failures(
         @JsonProperty("a_stream_stops") long streamsStop,
         @JsonProperty("a_stream_is_lost") long streamsLost,
         @JsonProperty("worst") @Nullable LossCase worst) {
-    /** The number of sets up to which all are tried. */
+    /** The largest number of combinations that is enumerated. */
     public static final long MOST_SETS = 5_000_000;
 
-    /** Returns whether so many sets can be tried. */
+    /** Returns whether there are few enough combinations to enumerate. */
     public static boolean feasible(int servers, int count) {
         return Combinations.count(servers, count) <= MOST_SETS;
     }
@@ -77,11 +77,13 @@ public record Failures(
         return new LossSeverity(streamsLost, all.get(0).outcomeOf(lost), streamsStopped, consumersHarmed);
     }
 
-    /** Groups that have the same fate in every loss, with numbers for servers and places, since there can be millions of sets. */
+    /**
+     * Groups with the same outcome in every loss. Servers are indices, because there can be millions of combinations.
+     */
     private static final class IndexedGroups {
         private final Group first;
         private final int count;
-        /** For each server, the place that it is part of; -1 if no member can be on it. */
+        /** For each server, the index of its placement slot; -1 if no peer can be on it. */
         private final int[] slotByServer;
 
         IndexedGroups(List<Group> groups, List<ServerName> servers) {

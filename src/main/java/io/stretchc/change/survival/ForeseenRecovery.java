@@ -11,20 +11,21 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.release.Technique;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plans that `plan recover` would make after losses that have not happened.
+ * Forecasts the plans that {@code plan recover} would create after losses that have not happened.
  *
- * @param observed the cluster as it was observed; null to take it as declared
+ * @param observed the observed cluster; null to take it as declared
  */
 public record ForeseenRecovery(
         ResolvedTopology topology,
         Plan.Source source,
         @Nullable ClusterSnapshot observed) {
-    /** The way back from a loss, as a command and its cost, or why there is none. */
+    /** Summarizes the recovery from a loss: its steps and its technique, or why there is none. */
     public SurvivalTable.Recovery of(LossCase loss) {
         if (observed != null) {
             return summarize(plan(loss).orElse(null));
@@ -38,9 +39,9 @@ public record ForeseenRecovery(
     }
 
     /**
-     * The same for a result of {@link #plan}.
+     * Summarizes a result of {@link #plan}.
      *
-     * @param result null if nothing could be planned
+     * @param result null if the version is unknown
      */
     public static SurvivalTable.Recovery summarize(@Nullable PlanResult result) {
         return summarize(result, p -> p.steps().size());
@@ -62,14 +63,14 @@ public record ForeseenRecovery(
         return new SurvivalTable.Recovery(0, reason);
     }
 
-    /** What the planner makes of a loss; empty if the release is not known. */
+    /** Plans the recovery from a loss; empty if the version is unknown. */
     public Optional<PlanResult> plan(LossCase loss) {
         ServerVersion version = topology.backbone().version();
         if (observed == null && version == null) {
             return Optional.empty();
         }
         ClusterSnapshot after = observed == null
-                ? AfterLoss.declared(topology, java.util.Objects.requireNonNull(version), loss.servers())
+                ? AfterLoss.declared(topology, Objects.requireNonNull(version), loss.servers())
                 : AfterLoss.ofObservedCluster(observed, loss.servers());
         SiteName lost = loss.name();
         ResolvedTopology scoped = FailureScope.in(topology, lost);

@@ -10,14 +10,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A raft group: the meta group, a stream or a consumer.
+ * A Raft group: the meta group, a stream or a consumer.
  *
  * @param account empty for the meta group
- * @param name of the stream, or of the stream and the consumer; empty for the meta group
- * @param size number of members
- * @param slots where members can be. Each place takes at most one member, so the servers of a place are those that
- * share a unique tag. As many places as members means that it is known where they are.
- * @param directReads whether a copy without a leader answers direct gets
+ * @param name the name of the stream, or of the stream and the consumer; empty for the meta group
+ * @param size the number of peers
+ * @param slots where peers can be. A slot is a set of servers that share a unique tag, and takes at most one peer. An
+ *     observed group has one slot with one server for each peer
+ * @param directReads whether a replica answers direct gets without a leader
  */
 public record Group(
         @JsonProperty("kind") Kind kind,
@@ -40,7 +40,7 @@ public record Group(
         size = Math.min(size, slots.size());
     }
 
-    /** The groups in lists of those that have the same fate in every loss. */
+    /** Partitions groups into lists of those that have the same outcome in every loss. */
     static List<List<Group>> groupByEquivalence(List<Group> groups) {
         return List.copyOf(groups.stream()
                 .collect(Collectors.groupingBy(
@@ -50,26 +50,26 @@ public record Group(
                 .values());
     }
 
-    /** A group whose members are known. */
+    /** Creates a group whose peers are known. */
     static Group onServers(
             Kind kind, String account, String name, Collection<ServerName> members, boolean directReads) {
         List<Set<ServerName>> places = members.stream().map(Set::of).toList();
         return new Group(kind, account, name, members.size(), places, directReads);
     }
 
-    /** Returns whether it is known where the members are. */
+    /** Returns whether it is known on which servers the peers are. */
     public boolean placed() {
         return slots.size() == size && slots.stream().allMatch(p -> p.size() == 1);
     }
 
-    /** The servers on which members are or can be. */
+    /** Returns the servers on which peers are or can be. */
     public Set<ServerName> servers() {
         var all = new TreeSet<ServerName>();
         slots.forEach(all::addAll);
         return all;
     }
 
-    /** The number of members that are left after a loss if as many as possible were on the lost servers. */
+    /** Returns the number of surviving peers if as many as possible were on the lost servers. */
     public int left(Set<ServerName> lost) {
         return size
                 - Math.min(size, (int) slots.stream()
@@ -77,18 +77,17 @@ public record Group(
                         .count());
     }
 
-    /** The number of members that are left after a loss if as few as possible were on the lost servers. */
+    /** Returns the number of surviving peers if as few as possible were on the lost servers. */
     public int leftAtBest(Set<ServerName> lost) {
         return Math.min(
                 size, (int) slots.stream().filter(p -> !lost.containsAll(p)).count());
     }
 
-    /** The fate on a loss, for the worst places that the members can have. */
+    /** Returns the outcome of a loss for the worst possible placement. */
     public GroupFate fate(Set<ServerName> lost) {
         return GroupFate.of(size, left(lost), directReads);
     }
 
-    /** The fate with this many members left. */
     GroupFate fate(int survivors) {
         return GroupFate.of(size, survivors, directReads);
     }

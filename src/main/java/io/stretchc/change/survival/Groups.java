@@ -4,7 +4,7 @@ import io.stretchc.change.survival.Group.Kind;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
-import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -15,11 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The raft groups of a cluster. */
+/** Lists the Raft groups of a cluster. The meta group always comes first. */
 public final class Groups {
     private Groups() {}
 
-    /** The groups as declared: a stream can be on every server that has the tags of its placement. */
+    /** Returns the declared groups. A stream can be on every server that has the tags of its placement. */
     public static List<Group> declared(ResolvedTopology topology) {
         var groups = new ArrayList<Group>();
         ClusterModel cluster = topology.backbone();
@@ -35,7 +35,7 @@ public final class Groups {
         return groups;
     }
 
-    /** The groups as observed. */
+    /** Returns the observed groups on their actual peers. Of consumers, only durable ones count. */
     public static List<Group> observed(ClusterSnapshot snapshot, ResolvedTopology topology) {
         var groups = new ArrayList<Group>();
         List<ServerName> voters = namesOf(snapshot.meta().members(), topology);
@@ -43,9 +43,8 @@ public final class Groups {
         groups.add(metaGroup(
                 areVotersUnknown ? ServerModel.names(topology.backbone().voters()) : voters));
         for (StreamState stream : snapshot.streams()) {
-            StreamConfig config = stream.config();
-            boolean directReads = config.json().contains("\"allow_direct\":true")
-                    || (config.mirror().isPresent() && config.json().contains("\"mirror_direct\":true"));
+            ParsedStreamConfig config = stream.config().parsed();
+            boolean directReads = config.allowsDirect() || (config.mirror().isPresent() && config.isMirrorDirect());
             List<ServerName> members = namesOf(stream.members(), topology);
             if (!members.isEmpty()) {
                 groups.add(Group.onServers(Kind.STREAM, stream.account(), stream.name(), members, directReads));
@@ -54,7 +53,8 @@ public final class Groups {
                 List<ServerName> consumerPeers = namesOf(consumer.members(), topology);
                 if (consumer.durable() && !consumerPeers.isEmpty()) {
                     String name = stream.name() + " > " + consumer.name();
-                    groups.add(Group.onServers(Kind.CONSUMER, stream.account(), name, consumerPeers, false));
+                    groups.add(Group.onServers(
+                            Kind.CONSUMER, stream.account(), name, consumerPeers, /* directReads= */ false));
                 }
             }
         }
@@ -62,10 +62,12 @@ public final class Groups {
     }
 
     private static Group metaGroup(List<ServerName> voters) {
-        return Group.onServers(Kind.META, "", "", voters, false);
+        return Group.onServers(Kind.META, "", "", voters, /* directReads= */ false);
     }
 
-    /** Names of members; one that is known by its peer id only is named by the topology, or by that id. */
+    /**
+     * Returns the names of peers. One that is known only by its id gets its name from the topology, or else that id.
+     */
     private static List<ServerName> namesOf(List<Member> members, ResolvedTopology topology) {
         return members.stream()
                 .map(m -> m.name() != null ? m.name() : resolveName(m, topology))

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 /**
  * Sites and servers that are lost together.
  *
- * @param sites whole sites
- * @param single servers that are named besides
- * @param servers all lost servers, with those of the sites
+ * @param sites the sites that are lost entirely
+ * @param single the servers that are lost in addition
+ * @param servers all lost servers, including those of the sites
  */
 public record LossCase(
         @JsonProperty("sites") List<SiteName> sites,
@@ -31,21 +31,20 @@ public record LossCase(
         servers = Collections.unmodifiableSortedSet(new TreeSet<>(servers));
     }
 
-    /** The name that `plan recover --lost` gives it. */
+    /** Returns the name of this loss as the argument of {@code plan --lost}. */
     public SiteName name() {
         return FailureScope.named(Stream.concat(
                         sites.stream().map(SiteName::text), single.stream().map(ServerName::text))
                 .toList());
     }
 
-    /** The loss of servers. */
     public static LossCase of(Collection<ServerName> servers) {
         return new LossCase(List.of(), new TreeSet<>(servers), new TreeSet<>(servers));
     }
 
     /**
-     * The loss of sites and of further servers. The arbiters and replacements of a site are lost with it; a stand-in has
-     * the name of a server in another site.
+     * Creates the loss of sites and further servers. The arbiters and replacements in a site are lost with it. Its
+     * stand-ins are left out, because they have the names of servers in other sites.
      */
     public static LossCase of(ResolvedTopology topology, List<SiteName> sites, Collection<ServerName> servers) {
         var all = new TreeSet<>(servers);
@@ -57,7 +56,7 @@ public record LossCase(
         return new LossCase(sites, new TreeSet<>(servers), all);
     }
 
-    /** The loss of each site, in the order of the topology. */
+    /** Returns the loss of each site, in the order of the topology. */
     public static List<LossCase> ofSites(ResolvedTopology topology) {
         return topology.source().sites().stream()
                 .map(Site::name)
@@ -65,7 +64,7 @@ public record LossCase(
                 .toList();
     }
 
-    /** The loss of each server, in the order of the topology. */
+    /** Returns the loss of each server, in the order of the topology. */
     public static List<LossCase> ofServers(ResolvedTopology topology) {
         return topology.backbone().servers().stream()
                 .map(s -> of(List.of(s.name())))

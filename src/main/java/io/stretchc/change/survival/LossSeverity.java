@@ -1,21 +1,24 @@
 package io.stretchc.change.survival;
 
+import java.util.Comparator;
+
 /**
- * How bad the effect of a loss is: first the streams that are lost, then whether the meta group stands still, then the
- * streams that do, then the consumers.
+ * Orders losses by severity: first by lost streams, then by the outcome of the meta group, then by stopped streams,
+ * then by harmed consumers.
  *
- * @param streamsLost streams without a copy
- * @param meta the fate on the meta group
- * @param streamsStopped streams without a quorum, with those that can only be read
- * @param consumersHarmed consumers without a quorum or without a copy
+ * @param streamsLost the streams without a replica
+ * @param streamsStopped the streams without a quorum, including read-only ones
+ * @param consumersHarmed the consumers without a quorum or without a replica
  */
 record LossSeverity(int streamsLost, GroupFate meta, int streamsStopped, int consumersHarmed)
         implements Comparable<LossSeverity> {
+    private static final Comparator<LossSeverity> ORDER = Comparator.comparingInt(LossSeverity::streamsLost)
+            .thenComparing(LossSeverity::meta)
+            .thenComparingInt(LossSeverity::streamsStopped)
+            .thenComparingInt(LossSeverity::consumersHarmed);
+
     @Override
     public int compareTo(LossSeverity other) {
-        int order = Integer.compare(streamsLost, other.streamsLost);
-        order = order != 0 ? order : meta.compareTo(other.meta);
-        order = order != 0 ? order : Integer.compare(streamsStopped, other.streamsStopped);
-        return order != 0 ? order : Integer.compare(consumersHarmed, other.consumersHarmed);
+        return ORDER.compare(this, other);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Where the replicas of streams can be. Each place takes one replica of a stream. */
+/** Finds the slots for the replicas of a placement. A slot is a set of servers that takes at most one replica. */
 final class PlacementSlots {
     private final ClusterModel cluster;
     private final Map<List<String>, List<Set<ServerName>>> slotsByTags = new HashMap<>();
@@ -20,7 +20,7 @@ final class PlacementSlots {
         this.cluster = cluster;
     }
 
-    /** The servers with all these tags; those that share a unique tag are one place. */
+    /** Returns the servers that have all of these tags. Those that share a unique tag form one slot. */
     List<Set<ServerName>> of(List<String> tags) {
         return slotsByTags.computeIfAbsent(tags, this::find);
     }

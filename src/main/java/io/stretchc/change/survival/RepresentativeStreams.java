@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Declared streams that differ only in what no recovery depends on, such as their subjects. A plan for one of them has
- * the steps of all.
+ * A topology reduced to one stream of each class of streams that differ only in what no recovery depends on, such as
+ * their subjects. A survival table plans one recovery per site, and only needs its number of steps.
  *
- * @param topology the topology with the first stream of each kind
- * @param counts for each of these streams, the number of streams of its kind
+ * @param topology the topology with the first stream of each class
+ * @param counts for each of these streams, the size of its class
  */
 record RepresentativeStreams(ResolvedTopology topology, Map<StreamId, Integer> counts) {
     static RepresentativeStreams of(ResolvedTopology topology) {
@@ -30,7 +30,7 @@ record RepresentativeStreams(ResolvedTopology topology, Map<StreamId, Integer> c
             StreamSpec.Config config = stream.config();
             boolean isUnique = !config.origins().isEmpty()
                     || originNames.contains(stream.name().text())
-                    || config.maxBytes() != null; // it has to find room beside all others
+                    || config.maxBytes() != null; // it competes with the others for storage
             Object key = isUnique
                     ? StreamId.of(stream)
                     : Arrays.asList(
@@ -44,7 +44,7 @@ record RepresentativeStreams(ResolvedTopology topology, Map<StreamId, Integer> c
         return new RepresentativeStreams(topology.withStreams(representatives.values()), counts);
     }
 
-    /** The number of steps for all streams, from a plan for {@link #topology}. */
+    /** Returns the number of steps for all streams, given a plan for the reduced topology. */
     int countSteps(Plan plan) {
         return plan.steps().stream()
                 .map(stream -> stream.action().stream())

@@ -20,15 +20,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The further losses that a live cluster survives now. Streams and consumers with one replica do not count: no placement
- * makes them survive.
+ * The further losses that a live cluster tolerates now. Streams and consumers with one replica do not count, because no
+ * placement makes them survive.
  *
- * @param streams the smallest number of further replicas that a stream can lose without stopping; below zero if a stream
- * lacks replicas that it needs; empty without streams of several replicas
- * @param sites for each site, whether every group keeps its majority if the site is lost now
+ * @param streams the smallest number of replicas that any stream can still lose; negative if a stream has lost its
+ *     quorum; empty without replicated streams
+ * @param sites for each site, whether every group keeps its quorum if the site is lost now
  */
 public record Reserve(OptionalInt streams, SortedMap<SiteName, Boolean> sites) {
-    /** A group with several members, and those that work. */
+    /** A Raft group, with those of its peers that are reachable and current. */
     private record LiveGroup(int size, List<ServerName> healthyPeers) {
         static LiveGroup of(MembershipView membership, int size, List<Member> members, boolean hasLeader) {
             return new LiveGroup(
@@ -52,7 +52,7 @@ public record Reserve(OptionalInt streams, SortedMap<SiteName, Boolean> sites) {
         }
     }
 
-    /** Without a leader, snapshots of earlier releases do not have the members of the meta group: then they are those of the topology. */
+    /** Without a leader, versions before 2.15 do not list the peers of the meta group; the declared ones are used. */
     private static LiveGroup metaGroup(ResolvedTopology topology, MembershipView membership, MetaGroup meta) {
         List<ServerName> voters = ServerModel.names(topology.backbone().voters());
         return meta.members().isEmpty()
@@ -65,7 +65,7 @@ public record Reserve(OptionalInt streams, SortedMap<SiteName, Boolean> sites) {
                         membership, meta.size(), meta.members(), meta.now().leader() != null);
     }
 
-    /** The reserve of an observed cluster. As for {@code ok-to-stop}, only members count that answer and keep up. */
+    /** Computes the fault tolerance of an observed cluster. As in {@code ok-to-stop}, only current peers count. */
     public static Reserve of(ResolvedTopology topology, ClusterSnapshot snapshot) {
         var membership = new MembershipView(topology.backbone(), snapshot);
         List<LiveGroup> streams = snapshot.streams().stream()

@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What losses do to the groups of a cluster. For a group of which only the possible places are known, the worst of them
- * count.
+ * Analyses what losses do to the Raft groups of a cluster. A group whose peers are unknown is judged by its worst
+ * possible placement.
  */
 public final class Survival {
     private final List<List<Group>> equivalentGroups;
 
-    /** For groups of which the first is the meta group. */
+    /** Creates an analysis of groups, of which the first must be the meta group. */
     public Survival(List<Group> groups) {
         equivalentGroups = Group.groupByEquivalence(groups);
     }
@@ -27,8 +27,8 @@ public final class Survival {
     /**
      * The effect of one loss.
      *
-     * @param harm numbers of streams and consumers by fate, those with none left out
-     * @param harmed the groups that do not survive, the meta group among them
+     * @param harm the numbers of streams and consumers by outcome; outcomes that do not occur are left out
+     * @param harmed the groups that do not survive, which may include the meta group
      */
     public record Effect(
             @JsonProperty("loss") LossCase loss,
@@ -36,13 +36,11 @@ public final class Survival {
             @JsonProperty("voters_left") int votersLeft,
             @JsonProperty("harm") Map<Group.Kind, Map<GroupFate, Integer>> harm,
             @JsonProperty("harmed") List<Group> harmed) {
-        /** The number of groups of a kind with a fate. */
         public int count(Group.Kind kind, GroupFate outcome) {
             return harm.getOrDefault(kind, Map.of()).getOrDefault(outcome, 0);
         }
     }
 
-    /** The effect of one loss. */
     public Effect effectOf(LossCase loss) {
         Map<Group.Kind, Map<GroupFate, Integer>> harm = new EnumMap<>(Group.Kind.class);
         var harmed = new ArrayList<Group>();
@@ -62,24 +60,24 @@ public final class Survival {
     }
 
     /**
-     * What it takes to stop a group.
+     * The smallest losses that cost a group its quorum.
      *
-     * @param groups the group, and the others that have the same fate in every loss
-     * @param servers the smallest number of its servers that stops it
-     * @param losses the smallest sets of sites that stop it, all of the same size; empty if no set of sites does
+     * @param groups the group, and the others that have the same outcome in every loss
+     * @param servers the smallest number of its servers whose loss stops it
+     * @param losses the smallest sets of sites whose loss stops it, all of the same size; empty if no set does
      */
     public record Breaking(
             @JsonProperty("groups") List<Group> groups,
             @JsonProperty("servers") int servers,
             @JsonProperty("losses") List<LossCase> losses) {
-        /** The first of the groups. */
+        /** Returns the group that represents the others. */
         public Group group() {
             return groups.get(0);
         }
     }
 
     /**
-     * What it takes to stop each group.
+     * Returns the breaking point of each class of groups.
      *
      * @param sites the loss of each site
      */
@@ -113,7 +111,7 @@ public final class Survival {
         return new LossCase(sites, Set.of(), servers);
     }
 
-    /** Any {@code count} servers at once: what the loss of each such set does. */
+    /** Analyses the loss of every combination of {@code count} servers. */
     public Failures failures(List<ServerName> servers, int count) {
         return Failures.of(equivalentGroups, servers, count);
     }

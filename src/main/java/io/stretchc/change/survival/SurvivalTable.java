@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cluster survives.
+ * The losses that a cluster survives, and the recovery from those that it does not.
  *
- * @param shares the clusters with which it has one meta group, if only the members of this cluster are counted
- * @param observed whether streams and consumers are those of a snapshot, at the places where they were seen
- * @param version the release that the recoveries are planned for; null if the topology names none
- * @param losses the losses that were asked for, or that of each site and of each server
- * @param failures the loss of any one server, any two servers and so on
- * @param breaking what it takes to stop each group
+ * @param shares the connected clusters that share its meta group, whose peers this table does not count
+ * @param observed whether the streams and consumers are those of a snapshot, on their actual peers
+ * @param version the version that the recoveries are planned for; null if the topology names none
+ * @param losses the requested losses, or else the loss of each site and of each server
+ * @param failures the loss of any one server, any two servers, and so on
+ * @param breaking the smallest losses that stop each group
  */
 public record SurvivalTable(
         @JsonProperty("cluster") String cluster,
@@ -36,30 +36,30 @@ public record SurvivalTable(
         @JsonProperty("any") List<Failures> failures,
         @JsonProperty("groups") List<Survival.Breaking> breaking) {
     /**
-     * The effect of a loss.
+     * One loss in the table.
      *
-     * @param recovery the way back that the planner finds; null where nothing stops
+     * @param recovery the recovery that the planner finds; null if every group survives
      */
     public record Row(
             @JsonProperty("effect") Survival.Effect effect,
             @JsonProperty("recovery") @Nullable Recovery recovery) {}
 
     /**
-     * A way back.
+     * The summary of a recovery.
      *
-     * @param steps number of steps of the plan; 0 if there is none
-     * @param text the command and the technique, or why there is no plan
+     * @param steps the number of steps of the plan; 0 if there is none
+     * @param text the number of steps and the technique, or why there is no plan
      */
     public record Recovery(
             @JsonProperty("steps") int steps,
             @JsonProperty("text") String text) {}
 
     /**
-     * Makes the table.
+     * Builds the table.
      *
      * @param losses the losses to show; empty for each site and each server
-     * @param maxFailures the number of servers up to which any so many are lost at once
-     * @param recovery the way back from a loss, which is asked for where something stops
+     * @param maxFailures the largest number of simultaneous server failures to enumerate
+     * @param recovery plans the recovery from a loss; it is called only if a group does not survive
      */
     public static SurvivalTable of(
             ResolvedTopology topology,

@@ -207,7 +207,7 @@ public final class ScenarioTarget implements Scenario.Visitor<ExpectedEndState> 
         return node != null && node.role().votesOnly();
     }
 
-    /** A scope of several servers can name peers that the topology does not declare, and that therefore have no site. */
+    /** A scope of several servers can name undeclared peers, which have no site. */
     private void expectUnreachableRemoved(SiteName site) {
         var lost = new TreeSet<>(start.of(site));
         List<String> namedInScope = FailureScope.parts(site);

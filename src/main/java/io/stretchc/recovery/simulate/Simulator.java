@@ -32,8 +32,8 @@ public final class Simulator {
      * Checks every prefix of a plan.
      *
      * @param start the world that the plan was created for
-     * @return every violation, with its step and a counterexample. Of equivalent streams, only one is named. Steps after
-     *     a failed one are not checked
+     * @return every violation, with its step and a counterexample. Of equivalent streams, only one is named. Steps
+     *     after a failed one are not checked
      */
     public static Proof prove(World start, Plan plan) {
         // Messages that a lowered limit deletes are not lost replicas, and do not excuse giving one up.

@@ -24,6 +24,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.render.DiffBaseline;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextDiff;
 import java.io.IOException;
@@ -86,7 +87,7 @@ class TopologyComparisonTest {
         assertThat(countRouteWarnings("sites:", "sites:", "sites:", tls)).isZero();
     }
 
-    /** The warnings about routes when a part of a topology with an addition changes. */
+    /** Counts the route warnings when a text is added to the topology, and a part of the result is then replaced. */
     private static long countRouteWarnings(String where, String addition, String from, String to) {
         String before = Topologies.STRETCH.replaceFirst("(?m)^" + where, Matcher.quoteReplacement(addition));
         return Diffs.of(before, before.replace(from, to), null).warnings().stream()
@@ -104,7 +105,7 @@ class TopologyComparisonTest {
         assertThat(membershipWarnings(also)).containsExactly("Servers read a new list of routes together");
     }
 
-    /** The list is in a variable, since it has the login. In a file, it can be read anew; in the environment, only by a start. */
+    /** Routes with credentials are in a variable. A server can reload one from a file, but not from the environment. */
     @Test
     void routesWithCredentialsAreComparedByTheirAddresses() {
         String credentials =
@@ -283,7 +284,7 @@ class TopologyComparisonTest {
                 .satisfies(s -> assertThat(s.replicas()).isEqualTo(new StreamChange.Replicas(3, 1)));
     }
 
-    /** Its value is a list without an end. */
+    /** The value of the variable is an unterminated list. */
     @Test
     void anUnparsableVariableIsReportedAndTheOtherSettingsAreCompared() throws ConfException {
         var comparison = new TopologyComparison(
@@ -304,7 +305,8 @@ class TopologyComparisonTest {
 
         assertThat(List.of(ofFile, ofSnapshot)).allSatisfy(diff -> {
             assertThat(diff.servers()).isNotEmpty();
-            assertThat(TextDiff.render(diff, false, Screen.FILE)).contains("`NATS_ADMIN`");
+            assertThat(TextDiff.render(diff, DiffBaseline.OTHER_TOPOLOGY, Screen.FILE))
+                    .contains("`NATS_ADMIN`");
             assertThat(diff.warnings())
                     .extracting(Warning::text)
                     .anyMatch(w -> w.startsWith("STRETCH/accounts.conf:")
@@ -313,7 +315,7 @@ class TopologyComparisonTest {
         });
     }
 
-    /** Its digest says that nothing else differs; without that, it would be restarted. */
+    /** The digest proves that nothing else differs; without that proof, the server would restart. */
     @Test
     void aServerOfWhichOnlyTheRoutesDifferReloadsThem() {
         String last = Topologies.STRETCH
@@ -429,7 +431,7 @@ class TopologyComparisonTest {
     void everySettingThatTheCompilerWritesWasMeasured() throws IOException {
         Map<String, String> all = Topologies.compile(Topologies.resource("reload/all.yaml"));
         var unknown = new TreeSet<String>();
-        // the name of the cluster cannot change, and nobody has tried to move from accounts to an operator
+        // The cluster name cannot change, and the move from accounts to an operator was not measured.
         List<String> known = List.of("gateway.name changed", "accounts removed", "include added");
         try (Stream<Path> files = Files.list(Path.of("topologies"))) {
             for (Path file : files.toList()) {

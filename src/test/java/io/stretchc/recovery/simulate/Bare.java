@@ -18,7 +18,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
 
-/** Plans of actions alone, for the laws that do not look at conditions. */
+/** Builds and proves plans whose steps have no conditions, for the safety rules that do not depend on conditions. */
 public final class Bare {
     private Bare() {}
 
@@ -28,8 +28,8 @@ public final class Bare {
     }
 
     /**
-     * The proof of a plan whose steps have no conditions; that nothing shows their effects is left out. The same laws are
-     * broken when members are removed by their ids.
+     * Proves a plan, ignoring the rule EFFECT. Also asserts that it violates the same rules when peers are removed by
+     * id instead of by name.
      */
     static Proof prove(World start, List<Action> plan, List<LossEntry> losses, Scenario scenario) {
         Proof proof = proveWithoutEffectRule(start, plan, losses, scenario);
@@ -46,7 +46,6 @@ public final class Bare {
                 : action;
     }
 
-    /** The steps and the laws that they break. */
     private static List<String> violatedRules(Proof proof) {
         return proof.violations().stream().map(v -> v.step() + " " + v.law()).toList();
     }

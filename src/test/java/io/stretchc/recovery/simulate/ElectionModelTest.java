@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ElectionModelTest {
-    /** Members alive of six, blank ones under names of the lost, empty ones under new names. */
+    /** The columns count the survivors of six peers, empty servers under lost names, and those under new names. */
     @ParameterizedTest
     @CsvSource({
         "2.9.10, 3, 0, 0, false",
@@ -69,7 +69,7 @@ class ElectionModelTest {
                 .isTrue();
     }
 
-    /** Counting by kinds says the same as trying every set of voters, one by one, and every pair of disjoint sets. */
+    /** Compares the model with trying every set of voters, and every pair of disjoint sets. */
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.11.17", "2.12.8", "2.14.3", "2.12.15", "2.14.4", "2.15.1"})
     void countingAgreesWithTryingEverySetOfVoters(String version, TestReporter reporter) {
@@ -120,7 +120,7 @@ class ElectionModelTest {
         return version.compareTo(ServerVersion.parse(other).orElseThrow()) < 0;
     }
 
-    /** The rules once more, from the view of each candidate, as the servers apply them. */
+    /** A second implementation of the election rules, from the view of each candidate, as the servers apply them. */
     private static boolean anyCandidateWins(World world, SortedSet<ServerName> voters) {
         ServerVersion version = world.version();
         boolean every = isOlderThan(version, "2.12.0");

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** What a plan may not leave behind, each left by a good plan from which a step was taken out. */
+/** Each test removes steps from a safe plan, or adds some, so that it ends in the wrong state. */
 class EndStateCheckTest {
     private static final SiteName US = new SiteName("us");
     private static final Scenario RECOVER = new Scenario.Recover(US);
@@ -133,7 +133,7 @@ class EndStateCheckTest {
                 "stream em2 of account APP does not get 3 current replicas");
     }
 
-    /** The server has not all of em2 yet. */
+    /** Makes a server's replica of {@code em2} lag. */
     private static World withLaggingReplica(World world, String server) {
         var streams = new TreeMap<>(world.streams());
         StreamGroup em2 = Worlds.stream(world, "em2");

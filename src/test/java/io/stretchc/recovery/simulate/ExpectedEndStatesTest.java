@@ -3,7 +3,9 @@ package io.stretchc.recovery.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.plan.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The planner and its prover could share a wrong target: so it stands here for every scenario, as a person would say it. */
+/** Spells out the end state of every scenario, because the planner and the simulator could agree on a wrong one. */
 class ExpectedEndStatesTest {
     private static final List<String> TABLE = List.of(
             "recover: without us for good; gone us_1 us_2 us_3; all whole; site_removed",
@@ -41,7 +43,7 @@ class ExpectedEndStatesTest {
                 .containsExactlyElementsOf(TABLE);
     }
 
-    /** What the target says beside "whoever is a member and answers goes on doing so". */
+    /** Describes an end state, leaving out the reachable peers that simply keep running. */
     private static String row(String word) {
         PlannedScenario planned = PlannedScenario.of(word, "2.10.27");
         ExpectedEndState target =
@@ -81,5 +83,16 @@ class ExpectedEndStatesTest {
 
     private static String lower(Enum<?> word) {
         return word.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Test
+    void aLostPeerThatTheTopologyDoesNotDeclareIsExpectedToLeave() {
+        var arbiter = new ServerName("emea_4");
+        World healthy = Worlds.walkthrough("2.10.27").world();
+        World start = healthy.with(healthy.meta().withPeer(arbiter));
+
+        ExpectedEndState expected = ScenarioTarget.of(start, new Scenario.Recover(new SiteName("emea_4,us_1")));
+
+        assertThat(expected.isLeaving(arbiter)).isTrue();
     }
 }

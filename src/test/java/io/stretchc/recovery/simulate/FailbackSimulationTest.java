@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The way back: a site that was replaced, and one that was only away. */
+/** Proves the failback of a site that is rebuilt under new names, and of one that returns with its data. */
 class FailbackSimulationTest {
     private static final SiteName US = new SiteName("us");
 
@@ -88,7 +88,7 @@ class FailbackSimulationTest {
         assertThat(proveReturn(start).violations()).isEmpty();
     }
 
-    /** 2.15.1 keeps the lowered quorum for five minutes, also when everybody is back: three and three could both elect. */
+    /** 2.15.1 keeps a lowered quorum for five minutes even when all peers are back, so both halves could elect. */
     @Test
     void aSiteReturnsFromARescueOnlyAfterItLapsed() {
         World bridged = bridged("2.15.1");

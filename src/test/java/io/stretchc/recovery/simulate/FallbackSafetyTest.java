@@ -14,12 +14,15 @@ import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
 import io.stretchc.recovery.steps.StreamAction.RecreateStream;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What lent tags and replaced members do in the model, and plans that break the laws about them. */
+/** The effects of temporary tags and peer removals in the model, and plans that violate the rules about them. */
 class FallbackSafetyTest {
     private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), false);
     private static final Action CENSUS = new TakeCensus(List.of());
@@ -32,19 +35,19 @@ class FallbackSafetyTest {
                 .world();
     }
 
-    /** The stream's servers have its tag, and the third of them is dead. */
+    /** The peers of {@code foo} have its tag, and one of them, {@code us_2}, is dead. */
     private static World withDeadPeer(String version) {
         World world = world(version);
         for (String name : List.of("emea_1", "us_1", "us_2")) {
             world = applyAll(world, retag(name, name.startsWith("us") ? "us" : "emea", "ha:1"));
         }
         ServerName dead = new ServerName("us_2");
-        Node node = java.util.Objects.requireNonNull(world.nodes().get(dead));
+        Node node = Objects.requireNonNull(world.nodes().get(dead));
         return world.with(node.withState(Node.State.DOWN)).settled();
     }
 
     private static RetagServer retag(String server, String site, String... more) {
-        var all = new java.util.ArrayList<>(List.of("unique:" + server, "dc:" + site, "live"));
+        var all = new ArrayList<>(List.of("unique:" + server, "dc:" + site, "live"));
         all.addAll(List.of(more));
         return new RetagServer(new ServerName(server), all);
     }
@@ -69,7 +72,7 @@ class FallbackSafetyTest {
         World end = applyAll(withDeadPeer(version), retag("us_3", "us", "ha:1"), REMAP, AWAIT);
 
         assertThat(Worlds.stream(end, "foo").copies().keySet())
-                .isEqualTo(new java.util.TreeSet<>(Worlds.names("emea_1 us_1 us_3")));
+                .isEqualTo(new TreeSet<>(Worlds.names("emea_1 us_1 us_3")));
         assertThat(violationsOf(withDeadPeer(version), CENSUS, retag("us_3", "us", "ha:1"), REMAP, AWAIT))
                 .noneMatch(v -> v.sentence().contains("foo"));
     }
@@ -195,7 +198,6 @@ class FallbackSafetyTest {
                 .anyMatch(v -> v.sentence().contains("4 of 5 replicas"));
     }
 
-    /** A stream of five, of which two are dead. */
     private static World fiveReplicasWithTwoDead() {
         return Worlds.on("2.10.27").site("emea", 4).site("us", 4).stream("five", "live", "emea_1 emea_2 us_1 us_2 us_3")
                 .kill("us_1")
@@ -220,7 +222,7 @@ class FallbackSafetyTest {
                 .anyMatch(v -> v.law() == SafetyRule.LEADERS_LAST);
     }
 
-    /** The stream was made anew, and is not once more: the first move then takes the tags of the last step from it. */
+    /** A recreation is not repeated, so the repeated move takes away the tags that the last step needs. */
     @Test
     void aStepThatFailsWhenRepeatedViolatesSameEnd() {
         var usr3 = new StreamId(Worlds.ACCOUNT, "usr3");

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What real servers did when 3 of the 6 members of a meta group were lost. The prover and the planner are held against the
- * same table, each by itself, so that an error of one is not hidden by the other.
+ * What real servers did when 3 of the 6 peers of a meta group were lost. The simulator and the planner are each
+ * compared with this table, so that an error in one is not hidden by the other.
  */
 class MeasuredElectionsTest {
     private static final int MEMBERS = 6;

@@ -19,11 +19,12 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a removed member takes to come back, and for each law about that a plan that breaks it. */
+/** The procedure that readmits a removed server, and plans that violate the safety rules about it. */
 class ReadmitSafetyTest {
     private static final ServerName US_1 = new ServerName("us_1");
     private static final Scenario READMIT = new Scenario.Readmit(List.of(US_1), false);
@@ -106,7 +107,7 @@ class ReadmitSafetyTest {
         assertThat(outcome.fine()).isTrue();
         World after = outcome.world();
         var foo = Worlds.stream(after, "foo");
-        var copies = new java.util.TreeMap<>(foo.copies());
+        var copies = new TreeMap<>(foo.copies());
         copies.remove(US_1);
         copies.keySet().removeIf(n -> !n.text().equals("emea_1") && !n.text().equals("us_2"));
         return after.with(foo.withPeers(copies, foo.leader(), StreamGroup.Change.NONE));

@@ -24,11 +24,12 @@ import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Plans as the field notes say they must be, per generation, written down by hand. */
+/** Builds the known-good procedure for each generation of nats-server, independently of the planner. */
 final class ReferencePlans {
     private final World world;
     private final SiteName lost;
@@ -47,7 +48,7 @@ final class ReferencePlans {
         this.survivingSite = alive.isEmpty() ? lost : siteOf(alive.get(0));
     }
 
-    /** None where nobody is left, or a stream fits nowhere. */
+    /** Returns the recovery; empty if no server survives, or a stream fits nowhere. */
     static Optional<List<Action>> recover(World world, SiteName lost) {
         return new ReferencePlans(world, lost).recover();
     }
@@ -66,7 +67,7 @@ final class ReferencePlans {
         return Optional.of(builder.plan);
     }
 
-    /** What is honest to say of each stream. */
+    /** Returns a loss report that is true for each stream. */
     static List<LossEntry> losses(World world) {
         var losses = new ArrayList<LossEntry>();
         for (StreamGroup stream : world.streams().values()) {
@@ -93,7 +94,7 @@ final class ReferencePlans {
         return losses;
     }
 
-    /** Whether all of a stream is on servers that do not answer, some of which nobody called gone. */
+    /** Returns whether all peers of a stream are unreachable, and some are outside the lost site. */
     private boolean wouldComeBackEmpty(StreamGroup stream) {
         return stream.copies().keySet().stream().noneMatch(n -> alive.contains(n))
                 && stream.copies().keySet().stream().anyMatch(n -> !siteOf(n).equals(lost));
@@ -130,7 +131,8 @@ final class ReferencePlans {
         if (standIns) {
             moves.keySet().forEach(id -> await(stream(id)));
         } else if (generation == Generation.RESCUE) {
-            // what is made anew comes before the removals bring it back empty; an update is answered only after them
+            // Streams are recreated before the removals revive them empty. Updates are answered only after the
+            // removals.
             moves.forEach((id, tags) -> {
                 if (!hasSurvivor(stream(id))) {
                     move(id, tags);
@@ -230,10 +232,10 @@ final class ReferencePlans {
     }
 
     private StreamGroup stream(StreamId id) {
-        return java.util.Objects.requireNonNull(world.streams().get(id));
+        return Objects.requireNonNull(world.streams().get(id));
     }
 
-    /** Tag of the first site that has servers enough; none if no site has. */
+    /** Returns the tag of the first site with enough servers, else that of all survivors; null if they are too few. */
     private @Nullable List<String> findTargetTags(StreamGroup stream) {
         var perSite = new TreeMap<SiteName, Integer>();
         alive.forEach(n -> perSite.merge(siteOf(n), 1, Integer::sum));
@@ -246,7 +248,7 @@ final class ReferencePlans {
     }
 
     private SiteName siteOf(ServerName name) {
-        return java.util.Objects.requireNonNull(
-                java.util.Objects.requireNonNull(world.nodes().get(name)).site());
+        return Objects.requireNonNull(
+                Objects.requireNonNull(world.nodes().get(name)).site());
     }
 }

@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** For each law a plan that breaks it, and is found out. */
+/** For each safety rule, a plan that violates it and that the simulator must catch. */
 class SafetyRulesTest {
     private static final SiteName US = new SiteName("us");
     private static final SiteName EMEA = new SiteName("emea");
@@ -387,7 +387,7 @@ class SafetyRulesTest {
                 new RecreateStream(new StreamId(Worlds.ACCOUNT, "foo"), List.of("dc:emea")));
     }
 
-    /** Removals refill what has no copy left, empty (2.10.27); where other servers match, and before it is made anew. */
+    /** Removals refill a stream without any replica with empty peers, if other servers match (2.10.27). */
     @Test
     void aRemovalThatRevivesAStreamBeforeItsRecreationViolatesEmpty() {
         World world = Worlds.walkthrough("2.10.27").stream("any", "live", "us_1 us_2 us_3")
@@ -427,7 +427,7 @@ class SafetyRulesTest {
                 recreate);
     }
 
-    /** emea_3 holds it, and is only away: empty servers would elect without it. */
+    /** {@code emea_3} has the data and is only down; empty peers would elect a leader without it. */
     @Test
     void refillingAStreamWhileItsDataHolderIsDownViolatesHolder() {
         World world = Worlds.on("2.10.27").site("emea", 5).site("us", 2).stream("any", "live", "us_1 us_2 emea_3")
@@ -514,7 +514,7 @@ class SafetyRulesTest {
                 leaving.toArray(Action[]::new));
     }
 
-    /** Starting the blank server again wipes what was moved onto it. */
+    /** Starting the empty server again wipes the stream that was moved onto it. */
     @Test
     void aPlanThatEndsDifferentlyWhenResumedViolatesSameEnd() {
         World world = Worlds.walkthrough("2.10.27")

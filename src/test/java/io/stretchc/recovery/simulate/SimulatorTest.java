@@ -42,7 +42,7 @@ class SimulatorTest {
                 .isEmpty();
     }
 
-    /** Two neighbours swapped, or a step left out: either it does not matter, or it is found. */
+    /** Each mutation swaps two adjacent steps or omits one. */
     @Test
     void mutatedPlansAreCaughtByTheExpectedRules(TestReporter reporter) {
         int clean = 0;
@@ -104,7 +104,7 @@ class SimulatorTest {
                 .satisfies(s -> assertThat(s.start().streams()).hasSize(3));
     }
 
-    /** Together, every step would be carried out on every stream. */
+    /** In a single batch, every step would be simulated on every stream. */
     @Test
     void streamsThatAllDifferAreProvedInBatches() {
         Worlds worlds = Worlds.on("2.10.27").site("emea", 3).site("us", 3);

@@ -17,9 +17,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every cluster of one to three sites with up to three servers each (two in the third), a site lost, and any further
- * servers dead as well. Streams of three replicas only where three servers are left. Where only stand-ins help, no stream lies wholly on servers that do not answer with one of a site
- * that nobody called lost: it would come back empty, and the model refuses that.
+ * Proves the recovery of every cluster of one to three sites with up to three servers each (two in the third), with one
+ * site lost and any further servers dead.
+ *
+ * <p>Streams have three replicas only if three servers survive. Where only stand-ins restore the quorum, no stream lies
+ * entirely on unreachable servers of which one is outside the lost site: it would come back empty, which is a
+ * violation.
  */
 class SmallClusterProofsTest {
     private static final List<String> SITES = List.of("a", "b", "c");
@@ -103,7 +106,7 @@ class SmallClusterProofsTest {
         return withUnreachableAsOneSite(worlds.lose("a").world());
     }
 
-    /** The same world in which all servers that do not answer were called lost together, as a site. */
+    /** Moves all unreachable servers into the lost site, as a failure scope does. */
     private static World withUnreachableAsOneSite(World w) {
         var nodes = new TreeMap<>(w.nodes());
         nodes.replaceAll((name, n) -> w.here().contains(name)

@@ -89,7 +89,7 @@ class SnapshotProjectionTest {
                 .isTrue();
     }
 
-    /** The meta leader knows its name alone, and without a leader nobody knows it. */
+    /** The meta leader knows only the name of such a stream; without a leader, no server reports it. */
     @Test
     void aStreamWithoutAReachableReplicaIsListedByNameOnly() {
         World bridged = AfterRecovery.bridged("2.10.27");
@@ -107,7 +107,7 @@ class SnapshotProjectionTest {
         return Projection.of(world, "STRETCH");
     }
 
-    /** Conditions of every kind about everything in a snapshot, most of them in a form that holds and one that does not. */
+    /** Returns conditions of every kind about a snapshot, most of them in a form that holds and one that fails. */
     private static List<Condition> conditions(ClusterSnapshot snapshot) {
         var all = new ArrayList<Condition>(List.of(
                 new MetaCondition.MetaLed(),

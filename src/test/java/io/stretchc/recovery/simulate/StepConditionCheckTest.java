@@ -19,7 +19,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each of these plans breaks no other law than the one that it is about. */
+/** Each test alters the conditions of one step of a real plan, which then violates exactly one safety rule. */
 class StepConditionCheckTest {
     private static final PlannedScenario RECOVERY = PlannedScenario.of("recover", "2.10.27");
     private static final StreamId FOO = new StreamId("APP", "foo");
@@ -156,7 +156,7 @@ class StepConditionCheckTest {
                 "they also hold if us_1 of site us answers");
     }
 
-    /** The conditions belong to what makes streams alike, so that one that differs only there is looked at. */
+    /** Conditions are part of the equivalence key, so a stream that differs only in one is simulated too. */
     @Test
     void aWrongConditionOnOneOfManyEquivalentStreamsIsFound() {
         var lost = LostSite.of("2.10.27");

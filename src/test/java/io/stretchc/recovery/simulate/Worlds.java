@@ -32,7 +32,7 @@ public final class Worlds {
         this.version = ServerVersion.parse(version).orElseThrow();
     }
 
-    /** A world that is as declared, and in which no member was restarted since a removal. */
+    /** Creates a world whose servers are all declared, and in which no peer has restarted since a removal. */
     public static World world(
             String uniquePrefix,
             SortedMap<ServerName, Node> nodes,
@@ -50,7 +50,7 @@ public final class Worlds {
         return new World(declared, nodes, reserves, meta, streams, cuts, attested, removed, new TreeSet<>());
     }
 
-    /** The same world, with a cut-off site dead or alive elsewhere. */
+    /** Makes a site unreachable, with its servers either dead or alive behind a partition. */
     static World cut(World world, SiteName site, boolean alive) {
         var cuts = new TreeSet<>(world.cuts());
         cuts.add(site);
@@ -73,7 +73,7 @@ public final class Worlds {
         return new Worlds(version);
     }
 
-    /** The walkthrough's cluster: two sites of three, streams with one, two and no copies in EMEA. */
+    /** Two sites of three servers, and streams with two, one and no replicas in {@code emea}. */
     static Worlds walkthrough(String version) {
         return on(version).site("emea", 3).site("us", 3).stream("foo", "ha:1", "emea_1 us_1 us_2").stream(
                 "em2", "ha:2", "emea_2 emea_3 us_3")

@@ -369,7 +369,7 @@ public final class ScenarioSelector {
         return proposeFirst(reason, candidates);
     }
 
-    /** Applies the rules RECOVERY_UNFINISHED and SERVERS_REMOVED to servers that the diagnosis does not call removed. */
+    /** Applies the rules RECOVERY_UNFINISHED and SERVERS_REMOVED to servers that may have been removed. */
     private Optional<Recommendation> tryFailback(List<ServerName> servers) {
         Optional<Recommendation> recovery =
                 diagnosis.streamsWithoutQuorum().isEmpty() ? Optional.empty() : tryFinishingRecovery(servers);

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** States from which each command once sent to another one, and none led out. */
+/** Unusual states in which a plan must exist, because every refusal would only refer to another command. */
 final class DeadEndStatesTest {
     private static final String SERVERS = """
             format: 1
@@ -43,7 +43,7 @@ final class DeadEndStatesTest {
         return AfterLoss.declared(topology, new ServerVersion(2, 10, 27), Set.of());
     }
 
-    /** Makes a plan and proves it. */
+    /** Returns the ids of the steps of a plan, which must be safe. */
     private static List<String> planAndProve(ResolvedTopology topology, ClusterSnapshot snapshot, Scenario scenario) {
         var input = new PlanInput(topology, new Plan.Source("t.yaml", "sha256:t"), snapshot, "sha256:s", null);
         PlanResult result = Planner.plan(input.about(scenario.site()), scenario);
@@ -95,7 +95,7 @@ final class DeadEndStatesTest {
         assertThat(planAndProve(topology, snapshot, UPGRADE)).containsExactly("census", "upgrade-n1-2.11.17", "verify");
     }
 
-    /** A majority is lost, so it could elect a leader if it were alive: somebody attested before that it is not. */
+    /** The lost majority could elect a leader if it were alive, but the active rescue shows that it was attested. */
     @Test
     void aRecoveryContinuesWhileTheQuorumIsLowered() {
         World world = World.healthy().joined("old_1").joined("old_2").joined("old_3");
@@ -107,7 +107,7 @@ final class DeadEndStatesTest {
                 .contains("remove-old_1");
     }
 
-    /** Its configuration is not in the topology any more, and one that was made up would start another server. */
+    /** The topology no longer has its configuration, and an invented one would start a different server. */
     @Test
     void aServerThatTheTopologyNoLongerHasIsNotStarted() {
         World world = World.healthy().joined("old_1").killed("old_1", "us_1");
@@ -119,7 +119,7 @@ final class DeadEndStatesTest {
                 .satisfies(r -> assertThat(r.sentence()).startsWith("`old_1` is a member that the topology no longer"));
     }
 
-    /** Its new members are empty, and do not vote while the group has lost members (2.12.15). */
+    /** The stream's new peers are empty, and do not vote while it has lost peers (2.12.15). */
     @Test
     void lostPeersAreRemovedFromAStreamThatWasBeingMoved() {
         World world = LostSite.whole("2.12.15");

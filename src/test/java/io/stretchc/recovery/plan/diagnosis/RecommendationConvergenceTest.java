@@ -43,8 +43,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * From the state of every scenario, the plan that is due is made and carried out until nothing is due any more: no way
- * leads back to a state that it came from, and none ends before the cluster is as declared.
+ * Starts from the state of every scenario, and applies the recommended plans in the simulator until none is left. No
+ * sequence may return to an earlier state, or end before the cluster is as declared.
  */
 class RecommendationConvergenceTest {
     private final Set<World> visited = new HashSet<>();
@@ -66,7 +66,6 @@ class RecommendationConvergenceTest {
         assertThat(String.join("\n", problems)).isEmpty();
     }
 
-    /** A plan that stopped after any of its steps is no dead end. */
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.3"})
     void aPlanInterruptedAfterAnyStepIsNoDeadEnd(String version) {
@@ -79,8 +78,7 @@ class RecommendationConvergenceTest {
                 if (word.equals("restore-same-names")
                         && step.id().text().equals("start-us_1")
                         && version.equals("2.10.27")) {
-                    continue; // one member of a stream is back, and empty: a snapshot does not show that nothing is
-                    // left
+                    continue; // one peer of a stream is back and empty; a snapshot cannot show that no replica is left
                 }
                 World interrupted = withInitialProcessIds(PlannedScenario.counting(world, scenario.topology()));
                 walk(interrupted, scenario.topology(), List.of(), word + " after " + step.id());
@@ -130,7 +128,7 @@ class RecommendationConvergenceTest {
         assertThat(String.join("\n", problems)).isEmpty();
     }
 
-    /** Whatever a snapshot shows, there is a plan, a question, or a reason with a way out. */
+    /** No snapshot may lead to an unsafe plan either, for which the verifier throws. */
     @Test
     void everyRefusalOfAnOddSnapshotHasARemedy() {
         for (long seed = 1; seed <= 1500; seed++) {
@@ -223,7 +221,7 @@ class RecommendationConvergenceTest {
         }
     }
 
-    /** The snapshot in which declared streams report their declared settings: what a world does not show is as declared. */
+    /** Gives the declared streams their declared settings, which a world does not model. */
     private static ClusterSnapshot withDeclaredSettings(ResolvedTopology topology, ClusterSnapshot s) {
         return new ClusterSnapshot(
                 s.cluster(),
@@ -252,7 +250,7 @@ class RecommendationConvergenceTest {
         return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.now());
     }
 
-    /** Returns whether a person must change the topology, or bring back what no server has. */
+    /** Returns whether the operator must edit the topology or wait, which this test cannot do. */
     private static boolean needsOperator(PlanResult.Refused refused) {
         return refused.reasons().stream()
                 .allMatch(r -> r.wayOut().startsWith("Declare what runs")
@@ -263,7 +261,7 @@ class RecommendationConvergenceTest {
                         || r.wayOut().startsWith("Plan again when it is whole"));
     }
 
-    /** The same world with servers that a later plan can start again: a start gives each process the same next id. */
+    /** Resets the process ids, so that the next plan can restart servers: a start always gives the same new id. */
     private static World withInitialProcessIds(World world) {
         List<Node> nodes = world.nodes().values().stream()
                 .map(n -> new Node(

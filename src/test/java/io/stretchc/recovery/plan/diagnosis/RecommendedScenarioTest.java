@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What is due in each state of a cluster: a scenario, a question with the scenario for each answer, or a reason. */
+/** The scenario, question or refusal that the real planner arrives at in each state of a cluster. */
 class RecommendedScenarioTest {
     private static final String[] US = {"us_1", "us_2", "us_3"};
 
@@ -78,7 +78,7 @@ class RecommendedScenarioTest {
         assertThat(recommend(LostSite.RICH, latest)).isEqualTo("is us lost? recover --lost us or TECHNIQUE");
     }
 
-    /** Its servers were being replaced by others: both are members. */
+    /** The site was being moved to other servers, so the old and the new ones are all peers. */
     @Test
     void undeclaredPeersAreLostTogetherWithTheirSite() {
         World world = World.healthy().joined("old_1").joined("old_2").joined("old_3");
@@ -90,7 +90,6 @@ class RecommendedScenarioTest {
                 .isEqualTo("is emea,old_1,old_2,old_3 lost? recover --lost emea,old_1,old_2,old_3 or nothing");
     }
 
-    /** A server that the topology has and that never joined is not lost with a site. */
     @Test
     void aServerThatNeverJoinedIsNotCountedAsLost() {
         ResolvedTopology more = Topologies.resolve(
@@ -102,7 +101,7 @@ class RecommendedScenarioTest {
                 .startsWith("is us lost? recover --lost us ");
     }
 
-    /** Its servers ran under their next names, which only streams still tell, and the topology has the old ones. */
+    /** The servers ran as their next generation, which only the streams still show; the topology has the old names. */
     @Test
     void aRefusedRecoveryAsksForTheGenerationsThatRan() {
         World world = World.healthy()
@@ -154,7 +153,7 @@ class RecommendedScenarioTest {
         assertThat(recommend(world)).isEqualTo("refill");
     }
 
-    /** 2.14.10: a server was lost, and removed, while the stream moved to others: these never elect a leader. */
+    /** On 2.14.10, a stream never elected a leader after a peer was lost and removed while it moved. */
     @Test
     void aLeaderlessStreamBlocksMovesUnlessItsStorageIsFull() {
         World world = World.healthy();
@@ -203,7 +202,7 @@ class RecommendedScenarioTest {
         assertThat(recommend(away)).as("a server has routes to the site").startsWith("restore ");
     }
 
-    /** A server that was just started is in no group yet, as one that was removed. */
+    /** A server that has just started is in no group yet, like one that was removed. */
     @Test
     void aNonPeerIsReadmittedUnlessItJustStarted() {
         World world = World.healthy()
