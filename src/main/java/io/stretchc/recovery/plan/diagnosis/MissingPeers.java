@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * of each server says what its classification rests on.
  */
 final class MissingPeers {
-    private static final Set<Kind> REMOVAL_EVIDENCE = EnumSet.of(
-            Kind.REMOVED_WITH_STAND_IN, Kind.REMOVED_BUT_RUNNING, Kind.REMOVED_BUT_ROUTED, Kind.REMOVED_BY_ASSUMPTION);
+    private static final Set<Kind> PROOF_OF_REMOVAL =
+            EnumSet.of(Kind.REMOVED_WITH_STAND_IN, Kind.REMOVED_BUT_IN_STREAMS);
 
     private final PlanningContext context;
 
@@ -48,6 +48,9 @@ final class MissingPeers {
     }
 
     private Kind classifyNonPeer(ServerName server) {
+        if (context.snapshot().streams().stream().anyMatch(stream -> stream.on(server))) {
+            return Kind.REMOVED_BUT_IN_STREAMS;
+        }
         if (context.isRunning(server)) {
             return Kind.REMOVED_BUT_RUNNING;
         }
@@ -74,7 +77,7 @@ final class MissingPeers {
 
     /** Returns the servers that were removed or seem to have been, by name. */
     List<ServerName> removedServers() {
-        return serversWith(REMOVAL_EVIDENCE);
+        return serversWith(EnumSet.complementOf(EnumSet.of(Kind.NEW_SERVERS)));
     }
 
     private List<ServerName> serversWith(Set<Kind> kinds) {
@@ -84,13 +87,14 @@ final class MissingPeers {
     }
 
     /**
-     * Returns why the servers that seem removed are taken for new names of running servers; empty if they are not. A
-     * renamed server may keep its address, so routes to it do not tell the two cases apart. Nothing in a snapshot links
-     * an old name to a new one, so this compares numbers: a recovery shrinks the meta group, and a rename does not.
+     * Returns why the servers that seem removed are taken for new names of running servers; empty if they are not, or
+     * if a removal is proved. A renamed server may keep its address, so routes to it do not tell the two cases apart.
+     * Nothing in a snapshot links an old name to a new one, so this compares numbers: a recovery shrinks the meta
+     * group, and a rename does not.
      */
     Optional<Kind> findRenameEvidence() {
         int undeclared = context.census().strangers().size();
-        if (undeclared == 0) {
+        if (undeclared == 0 || !serversWith(PROOF_OF_REMOVAL).isEmpty()) {
             return Optional.empty();
         }
         boolean hasShrunk =

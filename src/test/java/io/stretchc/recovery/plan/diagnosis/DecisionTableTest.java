@@ -175,6 +175,24 @@ class DecisionTableTest {
     }
 
     @Test
+    void anAbsentServerThatAStreamStillHasAsAPeerIsRemovedWhateverTheRoutesSay() {
+        Decision decision = decide(reporting(unfinishedRecovery(), ROUTES_TO_NOBODY), anyPlan(), "recover");
+
+        assertThat(decision.rule()).isEqualTo(DecisionRule.RECOVERY_UNFINISHED);
+        assertThat(decision.evidence()).contains(new Finding(Kind.REMOVED_BUT_IN_STREAMS, List.of("us_1", "us_2")));
+    }
+
+    @Test
+    void aProvedRemovalIsNotMistakenForARename() {
+        World world = renamedUs3().with("old", new World.Stream("emea_1", "us_1", "us_3"));
+
+        Decision decision = decide(world, anyPlan(), "readmit");
+
+        assertThat(decision.rule()).isEqualTo(DecisionRule.SERVERS_REMOVED);
+        assertThat(evidenceOf(decision)).doesNotContain(Kind.RENAME_INFERRED);
+    }
+
+    @Test
     void aRenameInAShrunkenMetaGroupIsOnlyAssumedWithoutReportedSettings() {
         World world = withoutUs().started("old_1").counting(4, "emea_1", "emea_2", "emea_3", "old_1");
 
