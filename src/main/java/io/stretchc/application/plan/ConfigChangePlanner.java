@@ -17,7 +17,6 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param restarts whether servers restart even if they would only reload, or not change at all
  */
 public record ConfigChangePlanner(Console console, @Nullable String from, List<String> targets, boolean restarts)
-        implements PlanMaking.Purpose {
+        implements PlanMaking.Goal {
     /** Returns the goal without options: change the whole cluster, starting from what its servers report. */
     public static ConfigChangePlanner withDefaults(Console console) {
         return new ConfigChangePlanner(console, null, List.of(), /* restarts= */ false);
@@ -47,7 +46,7 @@ public record ConfigChangePlanner(Console console, @Nullable String from, List<S
      *
      * @param from the file with the topology that declared them; null if not given
      */
-    public static PlanMaking.Purpose purge(Console console, @Nullable String from) {
+    public static PlanMaking.Goal purge(Console console, @Nullable String from) {
         return (topology, input) -> {
             ResolvedTopology target = topology.adopting(input.snapshot()).topology();
             ResolvedTopology previous = from == null
@@ -125,11 +124,5 @@ public record ConfigChangePlanner(Console console, @Nullable String from, List<S
                 .map(file -> TopologyLoader.read(
                         console, file, topology.topology().backbone().version()))
                 .orElse(null);
-    }
-
-    // REMOVE: ChangePlanner.findUnreachableServers
-    public static List<ServerName> away(
-            @Nullable ResolvedTopology before, ResolvedTopology after, ClusterSnapshot snapshot) {
-        return ChangePlanner.findUnreachableServers(before, after, snapshot);
     }
 }

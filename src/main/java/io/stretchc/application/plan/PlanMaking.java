@@ -20,7 +20,6 @@ import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
-import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -50,7 +49,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>Load the topology, and observe the cluster or read its snapshot.
- *   <li>Create the plan for the {@link Purpose}.
+ *   <li>Create the plan for the {@link Goal}.
  *   <li>Refuse it if servers that it treats as lost can be reached from here.
  *   <li>Verify it in the simulator. An unsafe plan ends the command with {@link ExitCode#BUG}.
  *   <li>Write the plan, or print why there is none.
@@ -79,7 +78,7 @@ public final class PlanMaking {
 
     /** What the operator wants a plan for. */
     @FunctionalInterface
-    public interface Purpose {
+    public interface Goal {
         PlanResult plan(LiveTopology topology, PlanInput input);
 
         /**
@@ -92,12 +91,12 @@ public final class PlanMaking {
     }
 
     /** Returns the goal of planning a scenario that the operator has named. */
-    public static Purpose of(Scenario scenario) {
+    public static Goal of(Scenario scenario) {
         return (topology, input) -> Planner.plan(input.about(scenario.site()), scenario);
     }
 
     /** Returns the goal of draining servers and sites before they are stopped. */
-    public static Purpose stop(List<String> names) {
+    public static Goal stop(List<String> names) {
         return (topology, input) -> DrainPlanner.plan(
                 input, topology.adopting(input.snapshot()).topology().backbone(), names);
     }
@@ -107,7 +106,7 @@ public final class PlanMaking {
      *
      * @param direct whether to skip the intermediate version that the upgrade would otherwise go through
      */
-    public Purpose upgrade(ServerVersion to, boolean direct) {
+    public Goal upgrade(ServerVersion to, boolean direct) {
         return (topology, input) -> {
             // Ends the command if the topology has errors on the new version, on which servers would not start.
             LiveTopology.loadFor(to, request.file(), console);
@@ -156,7 +155,7 @@ public final class PlanMaking {
         }
     }
 
-    public ExitCode make(Purpose goal) {
+    public ExitCode make(Goal goal) {
         return make(goal, null, null);
     }
 
@@ -166,7 +165,7 @@ public final class PlanMaking {
      * @param technique the way to restore a quorum; null for the best one
      * @param backups the directory with backups of streams that may be lost; null for none
      */
-    public ExitCode make(Purpose goal, @Nullable Technique technique, @Nullable String backups) {
+    public ExitCode make(Goal goal, @Nullable Technique technique, @Nullable String backups) {
         ExitCode code;
         try {
             code = planAndReport(goal, technique, backups);
@@ -185,7 +184,7 @@ public final class PlanMaking {
         return code;
     }
 
-    private ExitCode planAndReport(Purpose goal, @Nullable Technique technique, @Nullable String backups)
+    private ExitCode planAndReport(Goal goal, @Nullable Technique technique, @Nullable String backups)
             throws QueryFault, CredentialsException, BackupException, IOException {
         boolean isLive = request.snapshot() == null;
         LiveTopology topology = isLive
@@ -232,7 +231,7 @@ public final class PlanMaking {
         var source = new Plan.Source(withoutDirectory(request.file()), topology.hash());
         String snapshotFile = request.snapshot();
         if (snapshotFile != null) {
-            SnapshotCodec.Reading.Good read = Threads.result(SnapshotFile.begin(snapshotFile, console));
+            SnapshotCodec.Reading.Good read = SnapshotFile.readWithFingerprint(snapshotFile, console);
             return new PlanInput(topology.topology(), source, read.snapshot(), read.fingerprint(), technique);
         }
         try (var live = new LiveSource(request.connection(), console, topology.topology())) {

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public record RecommendationPresenter(
         Console console, PlanVerifier verifier, ConfigChangePlanner change, Answers answers, String commandArguments)
-        implements PlanMaking.Purpose {
+        implements PlanMaking.Goal {
     private static final Logger LOG = LoggerFactory.getLogger(RecommendationPresenter.class);
 
     /**

@@ -1,8 +1,6 @@
 package io.stretchc.application.plan;
 
 import io.stretchc.change.survival.SiteLossTables;
-import io.stretchc.change.survival.SurvivalTable;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.recovery.plan.PlanResult;
@@ -17,11 +15,6 @@ import java.util.List;
  */
 public final class RecoveryPreviews {
     private RecoveryPreviews() {}
-
-    // REMOVE: SiteLossTables.ofObserved
-    public static SurvivalTable survival(ResolvedTopology topology, ClusterSnapshot snapshot) {
-        return SiteLossTables.ofObserved(topology, snapshot);
-    }
 
     /** Returns the survival table, and the plan for each site whose loss needs a recovery. */
     public static List<ConfigFile> files(ResolvedTopology topology) {

@@ -11,8 +11,8 @@ public enum Generation {
      * 2.12.0 to 2.12.13 and 2.14.0 to 2.14.3: the vote of an empty log counts only if as many servers vote as the group
      * has peers. Unknown voters count.
      */
-    WHOLE_GROUP,
-    /** From 2.12.14 and 2.14.4: like {@link #WHOLE_GROUP}, but votes of unknown servers are ignored. */
+    EMPTY_VOTES_NEED_ALL,
+    /** From 2.12.14 and 2.14.4: like {@link #EMPTY_VOTES_NEED_ALL}, but votes of unknown servers are ignored. */
     KNOWN_PEERS,
     /** From 2.15: like {@link #KNOWN_PEERS}, and {@code META.RESCUE} can lower the quorum of a server. */
     RESCUE;
@@ -24,11 +24,11 @@ public enum Generation {
         if (ServerFact.UNKNOWN_VOTES_IGNORED.isTrueFor(version)) {
             return KNOWN_PEERS;
         }
-        return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(version) ? WHOLE_GROUP : EVERY_VOTE;
+        return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(version) ? EMPTY_VOTES_NEED_ALL : EVERY_VOTE;
     }
 
     /** Returns whether an empty server with a new name can cast a vote that counts. */
     boolean countsUnknownVoters() {
-        return this == EVERY_VOTE || this == WHOLE_GROUP;
+        return this == EVERY_VOTE || this == EMPTY_VOTES_NEED_ALL;
     }
 }

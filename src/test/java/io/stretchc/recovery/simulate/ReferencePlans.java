@@ -168,7 +168,7 @@ final class ReferencePlans {
     private void restoreQuorum() {
         switch (world.generation()) {
             case EVERY_VOTE -> startArbiters(votesNeeded());
-            case WHOLE_GROUP -> startArbiters(dead.size());
+            case EMPTY_VOTES_NEED_ALL -> startArbiters(dead.size());
             case KNOWN_PEERS ->
                 dead.forEach(stream -> plan.add(new StartServer(stream, Role.STAND_IN, survivingSite, true)));
             case RESCUE -> plan.add(new RescueQuorum(alive.size()));

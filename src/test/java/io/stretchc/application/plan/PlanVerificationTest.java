@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A plan that violates a safety rule never leaves the program, and is never replaced by another plan. */
-class PlanProofTest {
+class PlanVerificationTest {
     private static final Scenario RECOVER = new Scenario.Recover(new SiteName("us"));
 
     @TempDir
@@ -94,7 +94,7 @@ class PlanProofTest {
     void aPlanThatMissesItsEndStateWithoutACauseIsABug() {
         output = work.resolve("plan.yaml").toString();
 
-        assertThat(make(PlanProofTest::missEndState)).isEqualTo(ExitCode.BUG);
+        assertThat(make(PlanVerificationTest::missEndState)).isEqualTo(ExitCode.BUG);
 
         assertThat(work.resolve("plan.yaml")).doesNotExist();
         assertThat(err.toString()).contains("END, the end: nobody leads");
