@@ -14,9 +14,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.Yaml;
 
-/** What ansible-playbook does with the modules that the example uses: {@code PLAYBOOK -t TAG -e "host=HOST NAME=VALUE ..."}. */
+/**
+ * Imitates {@code ansible-playbook PLAYBOOK -t TAG -e "host=HOST NAME=VALUE ..."} for the modules that the example
+ * playbook uses.
+ */
 final class AnsiblePlaybook {
-    private static final Pattern VALUE = Pattern.compile("\\{\\{ (\\w+)( \\| dirname)?(?: \\| quote)? }}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{ (\\w+)( \\| dirname)?(?: \\| quote)? }}");
 
     private final Path playbook;
     private final Map<String, String> variables = new HashMap<>();
@@ -26,10 +29,10 @@ final class AnsiblePlaybook {
         this.playbook = playbook;
     }
 
-    /** The commands, for {@code scp} and {@code ssh}, that do the same. */
-    static List<List<String>> commands(List<String> words) throws IOException {
-        var play = new AnsiblePlaybook(Path.of(words.get(0)));
-        for (String pair : after("-e", words).split(" ", -1)) {
+    /** Translates the arguments of {@code ansible-playbook} into equivalent {@code scp} and {@code ssh} commands. */
+    static List<List<String>> commands(List<String> arguments) throws IOException {
+        var play = new AnsiblePlaybook(Path.of(arguments.get(0)));
+        for (String pair : optionValue("-e", arguments).split(" ", -1)) {
             play.variables.put(pair.replaceFirst("=.*", ""), pair.replaceFirst("[^=]*=", ""));
         }
         List<Map<String, Object>> plays = new Yaml().load(Files.readString(play.playbook));
@@ -38,41 +41,43 @@ final class AnsiblePlaybook {
                 .forEach((name, value) -> play.variables.put(name.toString(), value.toString()));
         for (Object each : Objects.requireNonNull((List<?>) onHost.get("tasks"))) {
             var task = (Map<?, ?>) each;
-            if (Objects.requireNonNull((List<?>) task.get("tags")).contains(after("-t", words))) {
-                play.add(task);
+            if (Objects.requireNonNull((List<?>) task.get("tags")).contains(optionValue("-t", arguments))) {
+                play.addTask(task);
             }
         }
         return play.commands;
     }
 
-    private static String after(String option, List<String> words) {
-        return words.get(words.indexOf(option) + 1);
+    private static String optionValue(String option, List<String> arguments) {
+        return arguments.get(arguments.indexOf(option) + 1);
     }
 
-    private void add(Map<?, ?> task) {
+    private void addTask(Map<?, ?> task) {
         String host = Objects.requireNonNull(variables.get("host"), "the playbook needs the variable host");
         if (task.get("ansible.builtin.copy") instanceof Map<?, ?> copy) {
-            Path source = playbook.resolveSibling(filled(copy.get("src")));
-            String target = filled(copy.get("dest"));
+            Path source = playbook.resolveSibling(expand(copy.get("src")));
+            String target = expand(copy.get("dest"));
             commands.add(List.of("scp", "-q", source.toString(), host + ":" + target + ".new"));
             commands.add(List.of("ssh", host, "sudo mv " + target + ".new " + target));
         } else if (task.get("ansible.builtin.shell") instanceof String script) {
-            commands.add(List.of("ssh", host, filled(script)));
+            commands.add(List.of("ssh", host, expand(script)));
         } else {
-            commands.add(List.of("ssh", host, "sudo " + filled(task.get("ansible.builtin.command"))));
+            commands.add(List.of("ssh", host, "sudo " + expand(task.get("ansible.builtin.command"))));
         }
     }
 
-    private String filled(@Nullable Object text) {
-        return VALUE.matcher(String.valueOf(text)).replaceAll(m -> Matcher.quoteReplacement(value(m)));
+    private String expand(@Nullable Object text) {
+        return PLACEHOLDER
+                .matcher(String.valueOf(text))
+                .replaceAll(m -> Matcher.quoteReplacement(resolvePlaceholder(m)));
     }
 
-    private String value(MatchResult found) {
+    private String resolvePlaceholder(MatchResult found) {
         String value = variables.get(found.group(1));
-        return value == null
-                ? found.group()
-                : found.group(2) == null
-                        ? filled(value)
-                        : String.valueOf(Path.of(value).getParent());
+        if (value == null) {
+            return found.group();
+        }
+        boolean hasDirnameFilter = found.group(2) != null;
+        return hasDirnameFilter ? String.valueOf(Path.of(value).getParent()) : expand(value);
     }
 }

@@ -64,7 +64,7 @@ final class ApplyLockIT {
         cluster = RealCluster.boot(Binaries.of("2.12.15"), home, home);
         Path snapshot = home.resolve("snapshot.json");
         await().untilAsserted(() -> {
-            Stretchc observed = Stretchc.run(
+            CommandRun observed = CommandRun.run(
                     Map.of("NATS_USER", "admin", "NATS_PASSWORD", "secret", "NATS_URL", url(EAST)),
                     "observe",
                     "-o",
@@ -87,8 +87,8 @@ final class ApplyLockIT {
 
     @Test
     void aRunOnTheOtherServerFindsTheHolder() throws Exception {
-        try (var first = lock(EAST, "admin", "held", 1);
-                var second = lock(WEST, "admin", "held", 2)) {
+        try (var first = connectLock(EAST, "admin", "held", 1);
+                var second = connectLock(WEST, "admin", "held", 2)) {
             assertThat(first.acquire(servers)).isEqualTo(new State.Uncontested());
 
             assertThat(second.acquire(servers)).isEqualTo(new State.HeldBy(holder(1)));
@@ -100,8 +100,8 @@ final class ApplyLockIT {
     void ofTwoRunsThatStartTogetherExactlyOneGetsTheLock() throws Exception {
         var start = new CyclicBarrier(2);
         ExecutorService threads = Executors.newFixedThreadPool(2);
-        try (var first = lock(EAST, "admin", "race", 1);
-                var second = lock(WEST, "admin", "race", 2)) {
+        try (var first = connectLock(EAST, "admin", "race", 1);
+                var second = connectLock(WEST, "admin", "race", 2)) {
             List<Future<State>> results = threads.invokeAll(List.of(contend(first, start), contend(second, start)));
 
             assertThat(List.of(results.get(0).get(), results.get(1).get()))
@@ -115,10 +115,10 @@ final class ApplyLockIT {
 
     @Test
     void aSubscriberThatDoesNotRespondMakesTheLockUnknown() throws Exception {
-        try (var suspended = Client.connect(RealCluster.client(url(EAST))
+        try (var suspended = TestClient.connect(RealCluster.clientOptions(url(EAST))
                         .userInfo("admin", "secret")
                         .build());
-                var lock = lock(EAST, "admin", "suspended", 1)) {
+                var lock = connectLock(EAST, "admin", "suspended", 1)) {
             suspended.connection().subscribe(ClusterLock.subject("suspended"));
             suspended.connection().flush(Duration.ofMinutes(1));
 
@@ -129,7 +129,7 @@ final class ApplyLockIT {
     @Test
     void aUserWithoutPermissionForTheSubjectDoesNotGetTheLock() throws Exception {
         for (String user : List.of("no_subscribe", "no_publish")) {
-            try (var lock = lock(EAST, user, "denied", 1)) {
+            try (var lock = connectLock(EAST, user, "denied", 1)) {
                 assertThat(lock.acquire(servers))
                         .as(user)
                         .isInstanceOfSatisfying(
@@ -151,7 +151,7 @@ final class ApplyLockIT {
         };
     }
 
-    private static ClusterLock lock(int port, String user, String cluster, int run) throws Exception {
+    private static ClusterLock connectLock(int port, String user, String cluster, int run) throws Exception {
         var login = new Login(List.of(url(port)), user, "secret");
         return ClusterLock.connect(login, Greetings.at(login.urls()), cluster, holder(run));
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups of a stream with three replicas, whose consumers have one each and so are spread over the servers. */
+/** Backs up a stream with three replicas whose consumers have one replica each, and so are spread over the servers. */
 final class BackupConsumersIT {
     private static final List<String> CONSUMERS =
             IntStream.rangeClosed(1, 15).mapToObj(i -> "c" + i).toList();
@@ -42,19 +42,19 @@ final class BackupConsumersIT {
     private Path home = Path.of("");
 
     @Test
-    void consumersThatTheArchiveLacksComeBackWithTheirPositions() throws Exception {
+    void consumersMissingFromTheArchiveAreRestoredWithTheirPositions() throws Exception {
         try (RealCluster cluster = boot("2.12.15");
-                Client client = connect()) {
+                TestClient client = connect()) {
             assertThat(cluster.names()).hasSize(3);
-            JetStreamManagement streams = fill(client);
+            JetStreamManagement streams = createStreamWithConsumers(client);
 
-            stretchc(0, "backup", topology(), "--out", backups());
+            runExpecting(0, "backup", topology(), "--out", backups());
             streams.deleteStream("S");
-            stretchc(0, "restore-stream", backups(), "--topology", topology());
+            runExpecting(0, "restore-stream", backups(), "--topology", topology());
 
             assertThat(streams.getConsumerNames("S")).containsExactlyInAnyOrderElementsOf(CONSUMERS);
             for (String consumer : CONSUMERS) {
-                assertThat(next(client, consumer).getData()).as(consumer).containsExactly(2);
+                assertThat(pullNext(client, consumer).getData()).as(consumer).containsExactly(2);
             }
         }
     }
@@ -63,12 +63,12 @@ final class BackupConsumersIT {
     @Tag("long")
     void aConsumerWithoutALeaderIsNamedAndDoesNotBlockTheBackup() throws Exception {
         try (RealCluster cluster = boot("2.15.3");
-                Client client = connect()) {
-            JetStreamManagement streams = fill(client);
+                TestClient client = connect()) {
+            JetStreamManagement streams = createStreamWithConsumers(client);
             var leaders = new TreeMap<String, String>();
             streams.getConsumers("S")
                     .forEach(c -> leaders.put(c.getName(), c.getClusterInfo().getLeader()));
-            String streamLeader = Streams.leader(client, "S");
+            String streamLeader = TestStreams.awaitLeader(client, "S");
             String follower = leaders.values().stream()
                     .filter(server -> !server.equals(streamLeader))
                     .findFirst()
@@ -79,24 +79,24 @@ final class BackupConsumersIT {
             cluster.kill(follower);
             await().ignoreExceptions().until(() -> streams.getConsumerNames("S").size() == CONSUMERS.size());
 
-            Stretchc backup = stretchc(3, "backup", topology(), "--out", backups());
+            CommandRun backup = runExpecting(3, "backup", topology(), "--out", backups());
 
             assertThat(backup.out()).contains("APP S: 30 messages", "without a leader: " + String.join(", ", lost));
             cluster.start("servers/" + follower + ".conf");
             await().ignoreExceptions().until(() -> streams.getConsumers("S").size() == CONSUMERS.size());
             streams.deleteStream("S");
-            assertThat(stretchc(0, "restore-stream", backups(), "--topology", topology())
+            assertThat(runExpecting(0, "restore-stream", backups(), "--topology", topology())
                             .err())
                     .contains("NOT RESTORED", lost.get(0));
             for (String consumer :
                     CONSUMERS.stream().filter(c -> !lost.contains(c)).toList()) {
-                assertThat(next(client, consumer).getData()).as(consumer).containsExactly(2);
+                assertThat(pullNext(client, consumer).getData()).as(consumer).containsExactly(2);
             }
         }
     }
 
-    /** Each consumer has two messages of its own, and has acknowledged the first. */
-    private static JetStreamManagement fill(Client client) throws Exception {
+    /** Creates the stream and its consumers. Each consumer has two messages, and has acknowledged the first. */
+    private static JetStreamManagement createStreamWithConsumers(TestClient client) throws Exception {
         JetStreamManagement streams = client.connection().jetStreamManagement();
         var stream = StreamConfiguration.builder()
                 .name("S")
@@ -115,7 +115,7 @@ final class BackupConsumersIT {
             awaitPullRequestsServed(client, name);
             client.connection().jetStream().publish("s." + name, new byte[] {1});
             client.connection().jetStream().publish("s." + name, new byte[] {2});
-            next(client, name).ackSync(Duration.ofSeconds(10));
+            pullNext(client, name).ackSync(Duration.ofSeconds(10));
         }
         return streams;
     }
@@ -125,40 +125,40 @@ final class BackupConsumersIT {
      * knows of its subscription, and a request sent in between is dropped. The consumer must have no messages yet, so
      * that the probe takes none.
      */
-    private static void awaitPullRequestsServed(Client client, String consumer) {
+    private static void awaitPullRequestsServed(TestClient client, String consumer) {
         String subject = "$JS.API.CONSUMER.MSG.NEXT.S." + consumer;
         byte[] probe = "{\"batch\":1,\"no_wait\":true}".getBytes(StandardCharsets.UTF_8);
         await().pollDelay(Duration.ZERO)
                 .until(() -> client.connection().request(subject, probe, Duration.ofSeconds(1)) != null);
     }
 
-    private static Message next(Client client, String consumer) throws Exception {
+    private static Message pullNext(TestClient client, String consumer) throws Exception {
         Message message = client.connection().getConsumerContext("S", consumer).next(Duration.ofSeconds(10));
         assertThat(message).as("the next message of %s", consumer).isNotNull();
         return message;
     }
 
     private RealCluster boot(String version) throws Exception {
-        Path out = Compiled.text("t.yaml", TOPOLOGY.formatted(version), home);
+        Path out = CompiledTopologies.compileText("t.yaml", TOPOLOGY.formatted(version), home);
         return RealCluster.boot(Binaries.of(version), out.resolve("C"), home, Map.of("PW", "a-password"));
     }
 
-    private static Client connect() {
-        return Client.connect(RealCluster.client("127.0.0.1:23611", "127.0.0.1:23612", "127.0.0.1:23613")
+    private static TestClient connect() {
+        return TestClient.connect(RealCluster.clientOptions("127.0.0.1:23611", "127.0.0.1:23612", "127.0.0.1:23613")
                 .userInfo("app", "a-password")
                 .build());
     }
 
-    private Stretchc stretchc(int code, String... words) {
-        Stretchc ran = Stretchc.run(
+    private CommandRun runExpecting(int code, String... arguments) {
+        CommandRun result = CommandRun.run(
                 Map.of(
                         "PW",
                         "a-password",
                         "STRETCHC_STATE",
                         home.resolve("state").toString()),
-                words);
-        assertThat(ran.code()).as(ran.toString()).isEqualTo(code);
-        return ran;
+                arguments);
+        assertThat(result.code()).as(result.toString()).isEqualTo(code);
+        return result;
     }
 
     private String topology() {

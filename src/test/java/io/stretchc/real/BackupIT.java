@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
@@ -32,86 +33,89 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Backups of real streams, ours and those of the nats CLI, each restored by the other. */
+/** Backs up and restores real streams, with stretchc and with the nats CLI. */
 @DisabledOnOs(OS.WINDOWS)
 final class BackupIT {
     private static final int PORTS = 20_100;
-    private static final int UNACKED = 500;
+    private static final int MAX_PENDING_ACKS = 500;
     private static final List<String> STREAMS = List.of("KV_bucket", "one", "orders");
 
-    /** Message by message and consumer by consumer; where the machine has no nats CLI, ours by ours only. */
+    /** Compares every message and consumer. Without the nats CLI, only the round trip within stretchc is checked. */
     @ParameterizedTest
     @ValueSource(strings = "2.15.1")
-    void eitherToolRestoresTheOthers(String version, @TempDir Path home) throws Exception {
-        eitherRestores(version, home, 400);
+    void stretchcAndTheNatsCliRestoreEachOthersBackups(String version, @TempDir Path home) throws Exception {
+        assertBackupsAreInterchangeable(version, home, 400);
     }
 
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1"})
-    void soItDoesWithAHundredThousandMessages(String version, @TempDir Path home) throws Exception {
-        eitherRestores(version, home, 100_000);
+    void stretchcAndTheNatsCliRestoreEachOthersLargeBackups(String version, @TempDir Path home) throws Exception {
+        assertBackupsAreInterchangeable(version, home, 100_000);
     }
 
-    private static void eitherRestores(String version, Path home, int messages) throws Exception {
+    private static void assertBackupsAreInterchangeable(String version, Path home, int messages) throws Exception {
         try (var lab = BackupLab.up(home, version, PORTS, "");
                 var client = lab.client()) {
             fill(client, messages);
-            Inventory before = Inventory.of(client, STREAMS, home.resolve("before"));
+            StreamDump before = StreamDump.of(client, STREAMS, home.resolve("before"));
             Path ours = home.resolve("ours");
-            Stretchc made = lab.good("backup", lab.topology(), "--out", ours.toString());
-            assertThat(made.out())
+            CommandRun backedUp = lab.runOk("backup", lab.topology(), "--out", ours.toString());
+            assertThat(backedUp.out())
                     .contains("acc1 orders: " + (messages - 10) + " messages, last sequence " + messages
                             + ", 1 consumer");
-            assertThat(lab.good("backup", lab.topology(), "--out", ours.toString())
+            assertThat(lab.runOk("backup", lab.topology(), "--out", ours.toString())
                             .out()
                             .lines())
                     .hasSize(3)
                     .allMatch(l -> l.contains("; already backed up, unchanged since "));
 
-            Stretchc exists = lab.run("restore-stream", ours.toString(), "--topology", lab.topology());
+            CommandRun exists = lab.run("restore-stream", ours.toString(), "--topology", lab.topology());
             assertThat(exists.code()).isEqualTo(4);
             assertThat(exists.err()).contains("The stream `orders` of `acc1` exists already.");
-            delete(client);
-            lab.good("restore-stream", ours.toString(), "--topology", lab.topology());
-            assertThat(differing(client, before, home)).isEmpty();
+            deleteAllStreams(client);
+            lab.runOk("restore-stream", ours.toString(), "--topology", lab.topology());
+            assertThat(findDifferences(client, before, home)).isEmpty();
 
             var found = NatsCli.find();
             assumeTrue(found.isPresent(), "the nats CLI is not on this machine (STRETCHC_NATS_CLI, PATH)");
             var cli = new NatsCli(found.orElseThrow(), home);
-            delete(client);
+            deleteAllStreams(client);
             for (String stream : STREAMS) {
-                // the CLI gives up where its server has not heard yet that another one listens to the pieces
+                // The CLI fails if its server has not yet learned of the subscription that takes the chunks.
                 await().pollInterval(Duration.ofSeconds(2))
                         .pollDelay(Duration.ZERO)
-                        .untilAsserted(() -> cli.text(
-                                lab.login("stream", "restore", "--no-progress", ours.resolve("acc1/" + stream))));
+                        .untilAsserted(() -> cli.run(lab.withCredentials(
+                                "stream", "restore", "--no-progress", ours.resolve("acc1/" + stream))));
             }
-            // 2.10.27 does not answer for consumers for some time after a restore
+            // After a restore, 2.10.27 does not respond to consumer requests for some time.
             await().ignoreExceptionsInstanceOf(IOException.class)
-                    .untilAsserted(
-                            () -> assertThat(differing(client, before, home)).isEmpty());
+                    .untilAsserted(() ->
+                            assertThat(findDifferences(client, before, home)).isEmpty());
 
             Path theirs = home.resolve("theirs");
-            cli.text(lab.login("account", "backup", "-f", "--consumers", theirs));
-            delete(client);
-            lab.good("restore-stream", theirs.toString(), "--account", "acc1", "--topology", lab.topology());
-            assertThat(differing(client, before, home)).isEmpty();
+            cli.run(lab.withCredentials("account", "backup", "-f", "--consumers", theirs));
+            deleteAllStreams(client);
+            lab.runOk("restore-stream", theirs.toString(), "--account", "acc1", "--topology", lab.topology());
+            assertThat(findDifferences(client, before, home)).isEmpty();
         }
     }
 
-    private static List<String> differing(Client client, Inventory before, Path home) throws Exception {
-        return Inventory.of(client, STREAMS, home.resolve("now")).differences(before);
+    private static List<String> findDifferences(TestClient client, StreamDump before, Path home) throws Exception {
+        return StreamDump.of(client, STREAMS, home.resolve("now")).differences(before);
     }
 
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15"})
-    void soItDoesOnOtherReleases(String version, @TempDir Path home) throws Exception {
-        eitherToolRestoresTheOthers(version, home);
+    void stretchcAndTheNatsCliRestoreEachOthersBackupsOnOlderVersions(String version, @TempDir Path home)
+            throws Exception {
+        stretchcAndTheNatsCliRestoreEachOthersBackups(version, home);
     }
 
-    /** What is damaged is refused with its reason, and no stream is made or changed; alone and in company. */
+    /**
+     * Covers each kind of damage with and without a manifest. The two intact backups beside it are not restored either.
+     */
     @ParameterizedTest
     @ValueSource(strings = "2.15.1")
     void aDamagedBackupIsRefusedBeforeAnythingIsTouched(String version, @TempDir Path home) throws Exception {
@@ -119,8 +123,8 @@ final class BackupIT {
                 var client = lab.client()) {
             fill(client);
             Path good = home.resolve("good");
-            lab.good("backup", lab.topology(), "--out", good.toString());
-            delete(client);
+            lab.runOk("backup", lab.topology(), "--out", good.toString());
+            deleteAllStreams(client);
 
             for (boolean manifest : new boolean[] {true, false}) {
                 for (Damage damage : Damage.values()) {
@@ -128,12 +132,12 @@ final class BackupIT {
                         continue;
                     }
                     Path bad = home.resolve("bad-" + damage + "-" + manifest);
-                    copy(good, bad);
-                    damage.to(bad.resolve("acc1/orders"));
+                    copyTree(good, bad);
+                    damage.applyTo(bad.resolve("acc1/orders"));
                     if (!manifest) {
                         Files.delete(bad.resolve("acc1/orders/stretchc.json"));
                     }
-                    Stretchc refused = lab.run(
+                    CommandRun refused = lab.run(
                             "restore-stream", bad.toString(), "--account", "acc1", "--topology", lab.topology());
                     assertThat(refused.code()).as(damage + ": " + refused).isEqualTo(1);
                     assertThat(refused.err())
@@ -141,13 +145,13 @@ final class BackupIT {
                             .doesNotContain("Exception");
                     assertThat(client.connection().jetStreamManagement().getStreamNames())
                             .isEmpty();
-                    Stretchc looked = lab.run("restore-stream", bad.toString(), "--check");
-                    assertThat(looked.code()).as(damage + ": " + looked).isEqualTo(1);
-                    assertThat(looked.err().lines()).hasSize(1).allMatch(l -> l.contains("orders` cannot be used. "));
-                    assertThat(looked.out().lines()).hasSize(2).allMatch(l -> l.contains(": complete, "));
+                    CommandRun checked = lab.run("restore-stream", bad.toString(), "--check");
+                    assertThat(checked.code()).as(damage + ": " + checked).isEqualTo(1);
+                    assertThat(checked.err().lines()).hasSize(1).allMatch(l -> l.contains("orders` cannot be used. "));
+                    assertThat(checked.out().lines()).hasSize(2).allMatch(l -> l.contains(": complete, "));
                 }
             }
-            lab.good("restore-stream", good.toString(), "--topology", lab.topology());
+            lab.runOk("restore-stream", good.toString(), "--topology", lab.topology());
         }
     }
 
@@ -159,14 +163,14 @@ final class BackupIT {
         NO_FILE,
         EDITED_MANIFEST;
 
-        void to(Path backup) throws IOException {
+        void applyTo(Path backup) throws IOException {
             Path archive = backup.resolve("stream.tar.s2");
             if (!Files.exists(archive)) {
                 archive = backup.resolve("stream.arc.s2");
             }
             byte[] bytes = Files.readAllBytes(archive);
             switch (this) {
-                case TRUNCATED -> Files.write(archive, java.util.Arrays.copyOf(bytes, bytes.length - 20));
+                case TRUNCATED -> Files.write(archive, Arrays.copyOf(bytes, bytes.length - 20));
                 case FLIPPED_BIT -> {
                     bytes[bytes.length / 2] ^= 4;
                     Files.write(archive, bytes);
@@ -183,15 +187,15 @@ final class BackupIT {
         }
     }
 
-    /** A run that is killed leaves no half backup, and the next one goes on where it stopped. */
+    /** A killed run leaves no partial backup in place, and the next run skips the streams that are done. */
     @Test
-    void aKilledBackupGoesOn(@TempDir Path home) throws Exception {
+    void aKilledBackupResumesWithoutLeavingAPartialOne(@TempDir Path home) throws Exception {
         try (var lab = BackupLab.up(home, "2.12.15", PORTS, "");
                 var client = lab.client()) {
             fill(client);
             Path out = home.resolve("out");
-            lab.good("backup", lab.topology(), "--out", out.toString(), "--stream", "one");
-            large(client);
+            lab.runOk("backup", lab.topology(), "--out", out.toString(), "--stream", "one");
+            createLargeStream(client);
             var builder = new ProcessBuilder(
                             "./stretchc", "backup", lab.topology(), "--out", out.toString(), "--window", "1")
                     .redirectErrorStream(true)
@@ -207,37 +211,39 @@ final class BackupIT {
             assertThat(lab.run("restore-stream", out.toString(), "--stream", "large", "--check")
                             .code())
                     .isEqualTo(1);
-            Stretchc again = lab.good("backup", lab.topology(), "--out", out.toString());
+            CommandRun again = lab.runOk("backup", lab.topology(), "--out", out.toString());
             assertThat(again.out()).contains("acc1 large: ").containsPattern("acc1 one: .*unchanged since");
             assertThat(out.resolve(".partial")).doesNotExist();
-            Stretchc whole = lab.good("restore-stream", out.toString(), "--check");
-            assertThat(whole.out().lines()).hasSize(4).allMatch(l -> l.contains(": complete, "));
+            CommandRun checked = lab.runOk("restore-stream", out.toString(), "--check");
+            assertThat(checked.out().lines()).hasSize(4).allMatch(l -> l.contains(": complete, "));
         }
     }
 
-    /** The store of a server that is gone gives the messages that survivors lack, under another name, and stays as it is. */
+    /**
+     * {@code salvage} reads the last messages from a copy of a store into a new stream, and does not change the store.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.3"})
-    void aLostStoreGivesItsMessages(String version, @TempDir Path home) throws Exception {
+    void salvageRecoversMessagesFromTheStoreOfALostServer(String version, @TempDir Path home) throws Exception {
         try (var lab = BackupLab.up(home, version, PORTS, "");
                 var client = lab.client()) {
             fill(client);
             Path store;
             try (Stream<Path> all = Files.walk(home.resolve("state"))) {
-                store = all.filter(p -> p.endsWith("jetstream/acc1/streams/orders"))
+                store = all.filter(path -> path.endsWith("jetstream/acc1/streams/orders"))
                         .min(Comparator.naturalOrder())
                         .orElseThrow();
             }
             Path server = store.resolve("../../../..").normalize();
             String name = server.getFileName().toString();
-            lab.good("lab", "kill", name);
+            lab.runOk("lab", "kill", name);
             Path copy = home.resolve("copy");
-            copy(server, copy);
-            lab.good("lab", "start", name);
-            List<String> before = files(copy);
+            copyTree(server, copy);
+            lab.runOk("lab", "start", name);
+            List<String> before = listFiles(copy);
 
             Path out = home.resolve("salvaged");
-            Stretchc salvaged = lab.good(
+            CommandRun salvaged = lab.runOk(
                     "salvage",
                     copy.toString(),
                     "--stream",
@@ -250,70 +256,70 @@ final class BackupIT {
                     version,
                     "--out",
                     out.toString());
-            // its servers may be gone
+            // The servers of the original placement may be lost.
             assertThat(salvaged.err()).contains("restore-stream " + out + " --replicas 3 --topology TOPOLOGY");
             assertThat(lab.run("restore-stream", out.toString(), "--tag", "gone:1", "--topology", lab.topology())
                             .err())
                     .contains("no suitable peers", "Name other servers with `--tag`");
-            lab.good("restore-stream", out.toString(), "--replicas", "3", "--topology", lab.topology());
+            lab.runOk("restore-stream", out.toString(), "--replicas", "3", "--topology", lab.topology());
 
-            assertThat(files(copy)).isEqualTo(before);
+            assertThat(listFiles(copy)).isEqualTo(before);
             await().ignoreExceptions().untilAsserted(() -> {
-                var manage = client.connection().jetStreamManagement();
-                assertThat(manage.getStreamInfo("late").getStreamState().getMsgCount())
+                var management = client.connection().jetStreamManagement();
+                assertThat(management.getStreamInfo("late").getStreamState().getMsgCount())
                         .isEqualTo(100);
-                assertThat(manage.getMessage("late", 1).getHeaders().getFirst("Number"))
+                assertThat(management.getMessage("late", 1).getHeaders().getFirst("Number"))
                         .isEqualTo("300");
             });
         }
     }
 
-    /** Every file with its size and when it was written. */
-    private static List<String> files(Path directory) throws IOException {
+    /** Lists every file with its size and modification time. */
+    private static List<String> listFiles(Path directory) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             var lines = new ArrayList<String>();
-            for (Path p : all.sorted().toList()) {
-                lines.add(p + " " + Files.size(p) + " " + Files.getLastModifiedTime(p));
+            for (Path path : all.sorted().toList()) {
+                lines.add(path + " " + Files.size(path) + " " + Files.getLastModifiedTime(path));
             }
             return lines;
         }
     }
 
-    private static void fill(Client client) throws Exception {
+    private static void fill(TestClient client) throws Exception {
         fill(client, 400);
     }
 
-    private static void fill(Client client, int messages) throws Exception {
-        delete(client); // what the topology declares is made by the lab
-        var manage = client.connection().jetStreamManagement();
-        manage.addStream(StreamConfiguration.builder()
+    private static void fill(TestClient client, int messages) throws Exception {
+        deleteAllStreams(client); // The lab has created the declared streams.
+        var management = client.connection().jetStreamManagement();
+        management.addStream(StreamConfiguration.builder()
                 .name("orders")
                 .subjects("orders.*")
                 .replicas(3)
                 .storageType(StorageType.File)
                 .build());
-        manage.addStream(StreamConfiguration.builder()
+        management.addStream(StreamConfiguration.builder()
                 .name("one")
                 .subjects("one.*")
                 .storageType(StorageType.File)
                 .build());
         var stream = client.connection().jetStream();
-        var sent = new ArrayDeque<CompletableFuture<PublishAck>>();
+        var pendingAcks = new ArrayDeque<CompletableFuture<PublishAck>>();
         for (int i = 0; i < messages; i++) {
-            sent.add(stream.publishAsync(NatsMessage.builder()
+            pendingAcks.add(stream.publishAsync(NatsMessage.builder()
                     .subject("orders." + i % 7)
                     .headers(new Headers().add("Number", "" + i).add("Two", "a", "b"))
                     .data(("order " + i + " ä").repeat(1 + i % 5).getBytes(StandardCharsets.UTF_8))
                     .build()));
-            if (sent.size() > UNACKED) {
-                sent.remove().get(3, TimeUnit.MINUTES);
+            if (pendingAcks.size() > MAX_PENDING_ACKS) {
+                pendingAcks.remove().get(3, TimeUnit.MINUTES);
             }
         }
-        while (!sent.isEmpty()) {
-            sent.remove().get(3, TimeUnit.MINUTES);
+        while (!pendingAcks.isEmpty()) {
+            pendingAcks.remove().get(3, TimeUnit.MINUTES);
         }
         for (int i = 50; i < 60; i++) {
-            manage.deleteMessage("orders", i);
+            management.deleteMessage("orders", i);
         }
         stream.publish("one.x", new byte[0]);
         var buckets = client.connection().keyValueManagement();
@@ -335,7 +341,7 @@ final class BackupIT {
         pull.unsubscribe();
     }
 
-    private static void large(Client client) throws Exception {
+    private static void createLargeStream(TestClient client) throws Exception {
         client.connection()
                 .jetStreamManagement()
                 .addStream(StreamConfiguration.builder()
@@ -353,17 +359,17 @@ final class BackupIT {
         last.get(3, TimeUnit.MINUTES);
     }
 
-    private static void delete(Client client) throws Exception {
-        var manage = client.connection().jetStreamManagement();
-        for (String stream : manage.getStreamNames()) {
-            manage.deleteStream(stream);
+    private static void deleteAllStreams(TestClient client) throws Exception {
+        var management = client.connection().jetStreamManagement();
+        for (String stream : management.getStreamNames()) {
+            management.deleteStream(stream);
         }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    private static void copyTree(Path from, Path to) throws IOException {
         try (Stream<Path> all = Files.walk(from)) {
-            for (Path p : all.toList()) {
-                Files.copy(p, to.resolve(from.relativize(p).toString()));
+            for (Path path : all.toList()) {
+                Files.copy(path, to.resolve(from.relativize(path).toString()));
             }
         }
     }

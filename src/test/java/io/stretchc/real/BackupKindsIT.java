@@ -35,123 +35,135 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Streams that are more than messages: each comes back as what it was, and goes on as that. On 2.15.1 a stream whose source
- * is restored as well takes all of it once more, with {@code nats stream restore}, too; it is said, and is so here. There,
- * too, a consumer begins again after its last acknowledgement, and what was delivered without counts as never delivered.
+ * Backs up and restores mirrors, sourcing streams, work queues, object stores and memory streams, and checks that each
+ * continues to work.
+ *
+ * <p>On 2.15.1, a stream whose source is restored too copies all messages again, also after {@code nats stream
+ * restore}; stretchc prints a note about it. On that version a consumer also restarts after its last acknowledgement,
+ * and unacknowledged messages count as never delivered.
  */
 @DisabledOnOs(OS.WINDOWS)
 final class BackupKindsIT {
     private static final int PORTS = 28_400;
     private static final int MESSAGES = 40;
     private static final List<String> STREAMS = List.of("OBJ_store", "mirror", "origin", "sourced", "work");
-    private static final Duration LONG = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @Test
     @Tag("long")
-    void everyKindComesBackAndGoesOn(@TempDir Path home) throws Exception {
-        everyKind("2.12.15", home);
+    void everyKindOfStreamIsRestoredAndKeepsWorking(@TempDir Path home) throws Exception {
+        backUpAndRestoreEveryKind("2.12.15", home);
     }
 
-    /** Before 2.15 a stream in memory is named as what there is no backup of; from then on it comes back as well. */
+    /** Before 2.15, a memory stream is reported as impossible to back up. From 2.15 on, it is restored too. */
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.15.1"})
-    void everyKindComesBackAndGoesOnElsewhere(String version, @TempDir Path home) throws Exception {
-        everyKind(version, home);
+    void everyKindOfStreamIsRestoredAndKeepsWorkingOnOtherVersions(String version, @TempDir Path home)
+            throws Exception {
+        backUpAndRestoreEveryKind(version, home);
     }
 
-    private static void everyKind(String version, Path home) throws Exception {
-        boolean memory = version.startsWith("2.15.");
-        boolean twice = memory;
+    private static void backUpAndRestoreEveryKind(String version, Path home) throws Exception {
+        boolean backsUpMemoryStreams = version.startsWith("2.15.");
+        boolean copiesSourceAgain = backsUpMemoryStreams;
         try (var lab = BackupLab.up(home, version, PORTS, "");
                 var client = lab.client()) {
             byte[] object = new byte[300_000];
             new Random(1).nextBytes(object);
             fill(client, object);
-            Map<String, Contents> before = contents(client, memory);
+            Map<String, StreamContents> before = readContents(client, backsUpMemoryStreams);
 
             String out = home.resolve("out").toString();
-            Stretchc made = lab.run("backup", lab.topology(), "--out", out);
-            assertThat(made.code()).as(made.toString()).isEqualTo(memory ? 0 : 3);
-            assertThat(made.out().lines().filter(l -> l.startsWith("acc1 memory: ")))
+            CommandRun backedUp = lab.run("backup", lab.topology(), "--out", out);
+            assertThat(backedUp.code()).as(backedUp.toString()).isEqualTo(backsUpMemoryStreams ? 0 : 3);
+            assertThat(backedUp.out().lines().filter(l -> l.startsWith("acc1 memory: ")))
                     .singleElement()
                     .asString()
-                    .contains(memory ? "5 messages" : "cannot back up such streams");
-            delete(client);
-            Stretchc restored = lab.good("restore-stream", out, "--topology", lab.topology());
+                    .contains(backsUpMemoryStreams ? "5 messages" : "cannot back up such streams");
+            deleteAllStreams(client);
+            CommandRun restored = lab.runOk("restore-stream", out, "--topology", lab.topology());
             assertThat(restored.err().contains("note: the stream `sourced` has `origin` as its source"))
-                    .isEqualTo(twice);
+                    .isEqualTo(copiesSourceAgain);
 
-            await().atMost(LONG)
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
-                    .untilAsserted(() -> assertThat(differing(contents(client, memory), before))
-                            .isEqualTo(memory ? List.of("sourced", "work") : List.of()));
+                    .untilAsserted(
+                            () -> assertThat(findDifferingStreams(readContents(client, backsUpMemoryStreams), before))
+                                    .isEqualTo(backsUpMemoryStreams ? List.of("sourced", "work") : List.of()));
             var stored = new ByteArrayOutputStream();
             client.connection().objectStore("store").get("one object", stored);
             assertThat(stored.toByteArray()).isEqualTo(object);
-            followOn(client, "mirror", before, MESSAGES);
-            followOn(client, "sourced", before, twice ? 2 * MESSAGES : MESSAGES);
-            workOn(client);
+            assertKeepsCopying(client, "mirror", before, MESSAGES);
+            assertKeepsCopying(client, "sourced", before, copiesSourceAgain ? 2 * MESSAGES : MESSAGES);
+            assertWorkQueueResumes(client);
         }
     }
 
-    /** A mirror and a stream with sources keep what they had, and take what comes after it. */
-    private static void followOn(Client client, String name, Map<String, Contents> before, int has) throws Exception {
-        JetStreamManagement manage = client.connection().jetStreamManagement();
-        await().atMost(LONG)
-                .untilAsserted(() -> assertThat(count(manage, name)).as(name).isGreaterThanOrEqualTo(has));
-        long had = count(manage, name);
+    /** Asserts that a mirror or sourcing stream has kept its messages, and copies a new one. */
+    private static void assertKeepsCopying(
+            TestClient client, String name, Map<String, StreamContents> before, int expectedCount) throws Exception {
+        JetStreamManagement management = client.connection().jetStreamManagement();
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(countMessages(management, name)).as(name).isGreaterThanOrEqualTo(expectedCount));
+        long countBefore = countMessages(management, name);
         client.connection().jetStream().publish("origin.1", "after".getBytes(StandardCharsets.UTF_8));
-        await().atMost(LONG)
-                .untilAsserted(() -> assertThat(count(manage, name)).as(name).isGreaterThan(had));
-        List<String> was = Objects.requireNonNull(before.get(name)).messages();
-        List<String> is = Contents.of(client, name).messages();
-        assertThat(is.subList(1, MESSAGES + 1)).as(name).isEqualTo(was.subList(1, was.size()));
-        assertThat(is.get(is.size() - 1)).as(name).endsWith(" YWZ0ZXI=");
-        assertThat(is).as(name).hasSizeLessThanOrEqualTo(has + 3);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(countMessages(management, name)).as(name).isGreaterThan(countBefore));
+        List<String> original = Objects.requireNonNull(before.get(name)).messages();
+        List<String> current = StreamContents.of(client, name).messages();
+        assertThat(current.subList(1, MESSAGES + 1)).as(name).isEqualTo(original.subList(1, original.size()));
+        assertThat(current.get(current.size() - 1)).as(name).endsWith(" YWZ0ZXI=");
+        assertThat(current).as(name).hasSizeLessThanOrEqualTo(expectedCount + 3);
     }
 
-    private static List<String> differing(Map<String, Contents> is, Map<String, Contents> was) {
-        return is.keySet().stream()
-                .filter(name -> !Objects.equals(is.get(name), was.get(name)))
+    private static List<String> findDifferingStreams(
+            Map<String, StreamContents> current, Map<String, StreamContents> original) {
+        return current.keySet().stream()
+                .filter(name -> !Objects.equals(current.get(name), original.get(name)))
                 .toList();
     }
 
-    /** What was acknowledged is gone; what was delivered without, and what was not, is delivered, each of it. */
-    private static void workOn(Client client) throws Exception {
-        var left = new TreeSet<String>();
+    /** Asserts that the work queue delivers exactly the messages that were not acknowledged before the backup. */
+    private static void assertWorkQueueResumes(TestClient client) throws Exception {
+        var unacknowledged = new TreeSet<String>();
         for (int i = 5; i < 20; i++) {
-            left.add("work " + i);
+            unacknowledged.add("work " + i);
         }
         var pull = client.connection().jetStream().subscribe("work", PullSubscribeOptions.bind("work", "worker"));
-        var got = new TreeSet<String>();
-        await().atMost(LONG).untilAsserted(() -> {
-            for (Message m : pull.fetch(20, Duration.ofSeconds(1))) {
-                got.add(new String(m.getData(), StandardCharsets.UTF_8));
-                m.ackSync(Duration.ofSeconds(60));
+        var delivered = new TreeSet<String>();
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            for (Message message : pull.fetch(20, Duration.ofSeconds(1))) {
+                delivered.add(new String(message.getData(), StandardCharsets.UTF_8));
+                message.ackSync(Duration.ofSeconds(60));
             }
-            assertThat(got).isEqualTo(left);
+            assertThat(delivered).isEqualTo(unacknowledged);
         });
-        JetStreamManagement manage = client.connection().jetStreamManagement();
-        await().atMost(LONG)
-                .untilAsserted(() -> assertThat(count(manage, "work")).isZero());
+        JetStreamManagement management = client.connection().jetStreamManagement();
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(countMessages(management, "work")).isZero());
     }
 
-    private static long count(JetStreamManagement manage, String stream) throws IOException, JetStreamApiException {
-        return manage.getStreamInfo(stream).getStreamState().getMsgCount();
+    private static long countMessages(JetStreamManagement management, String stream)
+            throws IOException, JetStreamApiException {
+        return management.getStreamInfo(stream).getStreamState().getMsgCount();
     }
 
-    private static void fill(Client client, byte[] object) throws Exception {
-        delete(client);
-        JetStreamManagement manage = client.connection().jetStreamManagement();
+    private static void fill(TestClient client, byte[] object) throws Exception {
+        deleteAllStreams(client);
+        JetStreamManagement management = client.connection().jetStreamManagement();
         var stream = client.connection().jetStream();
-        manage.addStream(named("origin").subjects("origin.*").replicas(3).build());
-        manage.addStream(named("work")
+        management.addStream(
+                fileStream("origin").subjects("origin.*").replicas(3).build());
+        management.addStream(fileStream("work")
                 .subjects("work")
                 .replicas(3)
                 .retentionPolicy(RetentionPolicy.WorkQueue)
                 .build());
-        manage.addStream(named("memory")
+        management.addStream(fileStream("memory")
                 .subjects("memory")
                 .storageType(StorageType.Memory)
                 .build());
@@ -161,27 +173,27 @@ final class BackupKindsIT {
         for (int i = 0; i < 5; i++) {
             stream.publish("memory", ("memory " + i).getBytes(StandardCharsets.UTF_8));
         }
-        manage.addStream(named("mirror")
+        management.addStream(fileStream("mirror")
                 .replicas(3)
                 .mirror(Mirror.builder().name("origin").build())
                 .build());
-        manage.addStream(named("sourced")
+        management.addStream(fileStream("sourced")
                 .addSource(Source.builder().name("origin").build())
                 .build());
-        work(client);
+        fillWorkQueue(client);
         client.connection()
                 .objectStoreManagement()
                 .create(ObjectStoreConfiguration.builder("store").replicas(3).build());
         client.connection().objectStore("store").put("one object", object);
         for (String name : List.of("mirror", "sourced")) {
-            await().atMost(LONG)
-                    .untilAsserted(
-                            () -> assertThat(count(manage, name)).as(name).isEqualTo(MESSAGES));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(countMessages(management, name)).as(name).isEqualTo(MESSAGES));
         }
     }
 
-    /** Twenty messages: five acknowledged, five delivered without, ten not delivered. */
-    private static void work(Client client) throws Exception {
+    /** Publishes twenty messages: five are acknowledged, five delivered but unacknowledged, and ten not delivered. */
+    private static void fillWorkQueue(TestClient client) throws Exception {
         var stream = client.connection().jetStream();
         for (int i = 0; i < 20; i++) {
             stream.publish("work", ("work " + i).getBytes(StandardCharsets.UTF_8));
@@ -196,36 +208,37 @@ final class BackupKindsIT {
                                 .ackWait(Duration.ofSeconds(2))
                                 .build());
         var pull = stream.subscribe("work", PullSubscribeOptions.bind("work", "worker"));
-        var fetched = new ArrayList<Message>(); // no server listens before the consumer has its leader
-        await().atMost(LONG).untilAsserted(() -> {
+        var fetched = new ArrayList<Message>(); // Pull requests are lost until the consumer has a leader.
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             fetched.addAll(pull.fetch(10 - fetched.size(), Duration.ofSeconds(1)));
             assertThat(fetched).hasSize(10);
         });
-        for (Message m : fetched.subList(0, 5)) {
-            m.ackSync(Duration.ofSeconds(60));
+        for (Message message : fetched.subList(0, 5)) {
+            message.ackSync(Duration.ofSeconds(60));
         }
         pull.unsubscribe();
     }
 
-    private static StreamConfiguration.Builder named(String name) {
+    private static StreamConfiguration.Builder fileStream(String name) {
         return StreamConfiguration.builder().name(name).storageType(StorageType.File);
     }
 
-    private static Map<String, Contents> contents(Client client, boolean memory) throws Exception {
-        var all = new TreeMap<String, Contents>();
+    private static Map<String, StreamContents> readContents(TestClient client, boolean backsUpMemoryStreams)
+            throws Exception {
+        var all = new TreeMap<String, StreamContents>();
         for (String stream : STREAMS) {
-            all.put(stream, Contents.of(client, stream));
+            all.put(stream, StreamContents.of(client, stream));
         }
-        if (memory) {
-            all.put("memory", Contents.of(client, "memory"));
+        if (backsUpMemoryStreams) {
+            all.put("memory", StreamContents.of(client, "memory"));
         }
         return all;
     }
 
-    private static void delete(Client client) throws Exception {
-        JetStreamManagement manage = client.connection().jetStreamManagement();
-        for (String stream : manage.getStreamNames()) {
-            manage.deleteStream(stream);
+    private static void deleteAllStreams(TestClient client) throws Exception {
+        JetStreamManagement management = client.connection().jetStreamManagement();
+        for (String stream : management.getStreamNames()) {
+            management.deleteStream(stream);
         }
     }
 }

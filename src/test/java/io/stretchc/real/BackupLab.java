@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The walkthrough's topology, with more streams if wanted, as a lab. */
+/** A lab for tests that also need a client in the account {@code acc1}. */
 record BackupLab(Path home, String topology, Map<String, String> environment, LabEnv account) implements AutoCloseable {
+    /** Starts {@code stretch.yaml}, with additional stream declarations if {@code streams} is not empty. */
     static BackupLab up(Path home, String version, int ports, String streams) throws IOException {
         Path topology = home.resolve("stretch.yaml");
         Files.writeString(
@@ -21,11 +22,10 @@ record BackupLab(Path home, String topology, Map<String, String> environment, La
         return up(home, topology.toString(), "STRETCH", version, ports);
     }
 
-    /** A lab of this topology, under this name. */
     static BackupLab up(Path home, String topology, String name, String version, int ports) {
         var environment = new TreeMap<>(System.getenv());
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
-        Stretchc up = Stretchc.run(
+        CommandRun up = CommandRun.run(
                 environment,
                 "lab",
                 "up",
@@ -37,41 +37,44 @@ record BackupLab(Path home, String topology, Map<String, String> environment, La
                 "--server-version",
                 version);
         assertThat(up.code()).as(up.toString()).isZero();
-        Stretchc env = Stretchc.run(environment, "lab", "env", "--lab", name, "--account", "acc1");
+        CommandRun env = CommandRun.run(environment, "lab", "env", "--lab", name, "--account", "acc1");
         return new BackupLab(home, topology, environment, LabEnv.parse(env.out()));
     }
 
-    /** Members of a stream, by the lab of this name; one without a name is empty here. */
-    List<String> members(String stream, String lab) throws IOException {
+    /** Returns the names of a stream's peers. A peer whose name is unknown is an empty string. */
+    List<String> streamPeers(String stream, String lab) throws IOException {
         Path file = home.resolve("observed.json");
-        good("observe", topology, "--lab", lab, "-o", file.toString());
+        runOk("observe", topology, "--lab", lab, "-o", file.toString());
         var names = new ArrayList<String>();
-        for (JsonNode s : SystemView.json(Files.readString(file)).path("streams")) {
-            if (s.path("name").asText().equals(stream)) {
-                s.path("members").forEach(m -> names.add(m.path("name").asText("")));
+        for (JsonNode observed : SystemView.parseJson(Files.readString(file)).path("streams")) {
+            if (observed.path("name").asText().equals(stream)) {
+                observed.path("members").forEach(m -> names.add(m.path("name").asText("")));
             }
         }
         return names;
     }
 
-    Client client() {
-        return Client.connect(account.options());
+    TestClient client() {
+        return TestClient.connect(account.options());
     }
 
-    Stretchc run(String... words) {
-        return Stretchc.run(environment, words);
+    CommandRun run(String... arguments) {
+        return CommandRun.run(environment, arguments);
     }
 
-    Stretchc good(String... words) {
-        Stretchc ran = run(words);
-        assertThat(ran.code()).as(String.join(" ", words) + "\n" + ran).isZero();
-        return ran;
+    CommandRun runOk(String... arguments) {
+        CommandRun result = run(arguments);
+        assertThat(result.code())
+                .as(String.join(" ", arguments) + "\n" + result)
+                .isZero();
+        return result;
     }
 
-    String[] login(Object... words) {
+    /** Returns arguments for the nats CLI: the credentials of {@code acc1}, followed by the given ones. */
+    String[] withCredentials(Object... arguments) {
         var all = new ArrayList<String>(
                 List.of("--server", account.urls(), "--user", account.user(), "--password", account.password()));
-        for (Object word : words) {
+        for (Object word : arguments) {
             all.add(word.toString());
         }
         return all.toArray(String[]::new);

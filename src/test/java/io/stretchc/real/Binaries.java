@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * The nats-server binaries that integration tests run: what is on the machine, else fetched into the tool's cache, so that
- * a fresh machine gets what it needs. A version that cannot be had fails the test that wants it.
+ * Provides nats-server binaries to integration tests. A version that is not installed is fetched into stretchc's cache;
+ * if that fails, so does the test.
  */
 public final class Binaries {
     private static final System.Logger LOG = System.getLogger(Binaries.class.getName());
@@ -18,7 +18,7 @@ public final class Binaries {
 
     private Binaries() {}
 
-    /** The executable of a version such as {@code 2.12.15}. */
+    /** Returns the executable of a version such as {@code 2.12.15}. */
     public static Path of(String version) {
         return KNOWN.computeIfAbsent(version, Binaries::find);
     }

@@ -25,7 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A headless Chromium, driven over its DevTools protocol with what Java has itself. */
+/** A headless Chromium, controlled over the DevTools protocol with the JDK's WebSocket client. */
 final class Browser implements AutoCloseable {
     private static final Pattern LISTENING = Pattern.compile("DevTools listening on ws://([^/]+)/.*");
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -33,9 +33,9 @@ final class Browser implements AutoCloseable {
     private final Process process;
     private final WebSocket socket;
     private final BlockingQueue<JsonNode> messages;
-    private final List<String> complaints = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
     private final List<String> requests = new ArrayList<>();
-    private int last;
+    private int lastCallId;
 
     private Browser(Process process, WebSocket socket, BlockingQueue<JsonNode> messages) {
         this.process = process;
@@ -43,11 +43,11 @@ final class Browser implements AutoCloseable {
         this.messages = messages;
     }
 
-    /** Where a browser is: in {@code $CHROMIUM}, or on the path. */
+    /** Finds a browser in {@code $CHROMIUM} or on the path. */
     static Optional<Path> find() {
-        String own = System.getenv("CHROMIUM");
-        if (own != null && !own.isEmpty()) {
-            return Optional.of(Path.of(own));
+        String configured = System.getenv("CHROMIUM");
+        if (configured != null && !configured.isEmpty()) {
+            return Optional.of(Path.of(configured));
         }
         for (String directory : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
             for (String name : List.of("chromium", "chromium-browser", "google-chrome", "chrome")) {
@@ -75,7 +75,7 @@ final class Browser implements AutoCloseable {
                         "about:blank")
                 .redirectErrorStream(true)
                 .start();
-        String address = address(process);
+        String address = readAddress(process);
         var drain = new Thread(() -> drain(process), "browser");
         drain.setDaemon(true);
         drain.start();
@@ -102,12 +102,12 @@ final class Browser implements AutoCloseable {
         throw new IllegalStateException("the browser has no page: " + pages);
     }
 
-    private static String address(Process process) throws IOException {
+    private static String readAddress(Process process) throws IOException {
         BufferedReader lines = process.inputReader();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            Matcher m = LISTENING.matcher(line);
-            if (m.matches()) {
-                return m.group(1);
+            Matcher matcher = LISTENING.matcher(line);
+            if (matcher.matches()) {
+                return matcher.group(1);
             }
         }
         throw new IllegalStateException("the browser ended before it listened");
@@ -116,10 +116,10 @@ final class Browser implements AutoCloseable {
     private static void drain(Process process) {
         try {
             while (process.inputReader().readLine() != null) {
-                // it must not wait for us
+                // A full pipe would block the browser.
             }
         } catch (IOException e) {
-            // it has ended
+            // The browser has exited.
         }
     }
 
@@ -137,32 +137,32 @@ final class Browser implements AutoCloseable {
                 .put("name", "prefers-color-scheme")
                 .put("value", scheme);
         call("Emulation.setEmulatedMedia", media);
-        complaints.clear();
+        errors.clear();
         requests.clear();
         call("Page.navigate", JSON.createObjectNode().put("url", page.toUri().toString()));
         awaitEvent("Page.loadEventFired");
     }
 
-    /** Shows the page as it is printed. */
-    void print() throws Exception {
+    /** Switches to the page's print styles. */
+    void emulatePrint() throws Exception {
         call("Emulation.setEmulatedMedia", JSON.createObjectNode().put("media", "print"));
     }
 
-    /** Evaluates an expression that gives a number. */
-    double number(String expression) throws Exception {
+    /** Evaluates a JavaScript expression whose result is a number. */
+    double evaluateNumber(String expression) throws Exception {
         ObjectNode parameters = JSON.createObjectNode();
         parameters.put("expression", expression).put("returnByValue", true);
         return call("Runtime.evaluate", parameters).path("result").path("value").asDouble(Double.NaN);
     }
 
-    /** What it looks like, all of it. */
+    /** Saves the page as a PNG file, up to a height of 4,000 pixels. */
     void screenshot(Path to) throws Exception {
         ObjectNode parameters = JSON.createObjectNode();
         parameters.put("format", "png").put("captureBeyondViewport", true);
         ObjectNode clip = parameters.putObject("clip");
         clip.put("x", 0).put("y", 0).put("scale", 1);
-        clip.put("width", number("document.documentElement.clientWidth"));
-        clip.put("height", Math.min(4000, number("document.documentElement.scrollHeight")));
+        clip.put("width", evaluateNumber("document.documentElement.clientWidth"));
+        clip.put("height", Math.min(4000, evaluateNumber("document.documentElement.scrollHeight")));
         Files.write(
                 to,
                 Base64.getDecoder()
@@ -171,56 +171,56 @@ final class Browser implements AutoCloseable {
                                 .asText()));
     }
 
-    /** Errors of the page, of its console and of its policy. */
-    List<String> complaints() {
-        return complaints;
+    /** Returns the page's script errors, console messages and content security policy violations. */
+    List<String> errors() {
+        return errors;
     }
 
-    /** Addresses that it asked for. */
+    /** Returns the URLs that the page has requested. */
     List<String> requests() {
         return requests;
     }
 
     private JsonNode call(String method, ObjectNode parameters) throws Exception {
-        int id = ++last;
+        int id = ++lastCallId;
         ObjectNode message = JSON.createObjectNode();
         message.put("id", id).put("method", method).set("params", parameters);
         socket.sendText(message.toString(), true).get(3, TimeUnit.MINUTES);
         while (true) {
-            JsonNode answer = next(method);
-            if (answer.path("id").asInt() == id) {
-                if (answer.has("error")) {
-                    throw new IllegalStateException(method + ": " + answer.path("error"));
+            JsonNode response = nextMessage(method);
+            if (response.path("id").asInt() == id) {
+                if (response.has("error")) {
+                    throw new IllegalStateException(method + ": " + response.path("error"));
                 }
-                return answer.path("result");
+                return response.path("result");
             }
         }
     }
 
     private void awaitEvent(String event) throws Exception {
-        while (!next(event).path("method").asText().equals(event)) {
-            // note() has taken it down
+        while (!nextMessage(event).path("method").asText().equals(event)) {
+            // The event is already recorded.
         }
     }
 
-    private JsonNode next(String wanted) throws InterruptedException {
+    private JsonNode nextMessage(String wanted) throws InterruptedException {
         JsonNode message = messages.poll(20, TimeUnit.SECONDS);
         if (message == null) {
             throw new IllegalStateException("the browser did not answer: " + wanted);
         }
-        note(message);
+        recordEvent(message);
         return message;
     }
 
-    private void note(JsonNode message) {
+    private void recordEvent(JsonNode message) {
         JsonNode parameters = message.path("params");
         switch (message.path("method").asText()) {
-            case "Log.entryAdded" -> complaints.add(parameters.path("entry").toString());
-            case "Runtime.exceptionThrown", "Runtime.consoleAPICalled" -> complaints.add(parameters.toString());
+            case "Log.entryAdded" -> errors.add(parameters.path("entry").toString());
+            case "Runtime.exceptionThrown", "Runtime.consoleAPICalled" -> errors.add(parameters.toString());
             case "Network.requestWillBeSent" ->
                 requests.add(parameters.path("request").path("url").asText());
             default -> {
-                // of no interest
+                // Other events do not matter.
             }
         }
     }
@@ -246,9 +246,9 @@ final class Browser implements AutoCloseable {
         }
 
         @Override
-        public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean whole) {
+        public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean isLast) {
             text.append(data);
-            if (whole) {
+            if (isLast) {
                 try {
                     messages.add(JSON.readTree(text.toString()));
                 } catch (IOException e) {

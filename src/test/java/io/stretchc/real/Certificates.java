@@ -12,6 +12,7 @@ import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
@@ -19,13 +20,13 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A certificate authority of a test, made with the {@code openssl} command. */
+/** A certificate authority for a test, created with the {@code openssl} command. */
 record Certificates(Path directory) {
-    /** Makes an authority, {@code ca.crt}, in a new directory. */
-    static Certificates in(Path directory) throws IOException, InterruptedException {
+    /** Creates an authority, {@code ca.crt}, in a new directory. */
+    static Certificates createAuthority(Path directory) throws IOException, InterruptedException {
         Files.createDirectories(directory);
-        var made = new Certificates(directory);
-        made.openssl(List.of(
+        var authority = new Certificates(directory);
+        authority.openssl(List.of(
                 "req",
                 "-x509",
                 "-newkey",
@@ -41,19 +42,19 @@ record Certificates(Path directory) {
                 "ca.key",
                 "-out",
                 "ca.crt"));
-        return made;
+        return authority;
     }
 
-    /** Makes a certificate and key for a server on loopback. */
+    /** Issues a certificate and key for a server on loopback. */
     void issue(String name) throws IOException, InterruptedException {
         issue(name, "IP:127.0.0.1,DNS:localhost", 2);
     }
 
     /**
-     * Makes a certificate and key.
+     * Issues a certificate and key.
      *
-     * @param hosts for whom it is, such as {@code DNS:localhost}
-     * @param days how long it is valid; it has expired if this is negative
+     * @param hosts the subject alternative names, such as {@code DNS:localhost}
+     * @param days the validity; a negative value gives an expired certificate
      */
     void issue(String name, String hosts, int days) throws IOException, InterruptedException {
         Files.writeString(
@@ -90,30 +91,30 @@ record Certificates(Path directory) {
                 name + ".crt"));
     }
 
-    /** What a client needs to trust the authority, and nobody else. */
-    SSLContext trust() throws IOException, GeneralSecurityException {
+    /** Returns a context that trusts only this authority. */
+    SSLContext trustingContext() throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, authority(), null);
+        context.init(null, trustManagers(), null);
         return context;
     }
 
-    private TrustManager[] authority() throws IOException, GeneralSecurityException {
+    private TrustManager[] trustManagers() throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        store.setCertificateEntry("ca", certificate("ca"));
+        store.setCertificateEntry("ca", readCertificate("ca"));
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(store);
         return trust.getTrustManagers();
     }
 
-    private Certificate certificate(String name) throws IOException, GeneralSecurityException {
+    private Certificate readCertificate(String name) throws IOException, GeneralSecurityException {
         try (InputStream in = Files.newInputStream(directory.resolve(name + ".crt"))) {
             return CertificateFactory.getInstance("X.509").generateCertificate(in);
         }
     }
 
-    /** What a client needs to trust the authority, and to show a certificate that was issued. */
-    SSLContext identity(String name, String protocol)
+    /** Returns a context that trusts this authority and presents an issued certificate. */
+    SSLContext clientContext(String name, String protocol)
             throws IOException, InterruptedException, GeneralSecurityException {
         openssl(List.of(
                 "pkcs12",
@@ -130,19 +131,19 @@ record Certificates(Path directory) {
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, "test".toCharArray());
         SSLContext context = SSLContext.getInstance(protocol);
-        context.init(keys.getKeyManagers(), authority(), null);
+        context.init(keys.getKeyManagers(), trustManagers(), null);
         return context;
     }
 
-    /** The fingerprint of a public key, as {@code pinned_certs} lists it. */
-    String pin(String name) throws IOException, GeneralSecurityException {
+    /** Returns the fingerprint of a certificate's public key, as {@code pinned_certs} lists it. */
+    String fingerprint(String name) throws IOException, GeneralSecurityException {
         MessageDigest digest = Sha256.begin();
-        digest.update(certificate(name).getPublicKey().getEncoded());
+        digest.update(readCertificate(name).getPublicKey().getEncoded());
         return Sha256.hex(digest);
     }
 
     private void openssl(List<String> arguments) throws IOException, InterruptedException {
-        var command = new java.util.ArrayList<String>(List.of("openssl"));
+        var command = new ArrayList<String>(List.of("openssl"));
         command.addAll(arguments);
         Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())

@@ -14,30 +14,30 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Our digest of each compiled file is the one that nats-server prints of it. */
+/** The configuration digest that stretchc computes equals the one that {@code nats-server -t} prints. */
 final class ConfigDigestIT {
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.15.1"})
-    void isThatOfTheServer(String version, @TempDir Path home) throws Exception {
-        int told = 0;
+    void theDigestOfCompiledFilesMatchesTheServers(String version, @TempDir Path home) throws Exception {
+        int compared = 0;
         for (String topology : List.of("stretch", "three-site", "cross-region", "leaf")) {
             Path directory = Files.createDirectory(home.resolve(topology));
-            Path out = Compiled.topology("topologies/" + topology + ".yaml", directory, Map.of());
-            for (Path server : servers(out)) {
+            Path out = CompiledTopologies.compileFile("topologies/" + topology + ".yaml", directory, Map.of());
+            for (Path server : findServerFiles(out)) {
                 Path accounts = server.resolve("../../accounts.conf").normalize();
-                var ours = ConfigDigest.of(Files.readString(server), Files.readString(accounts));
-                if (ours.isPresent()) {
-                    assertThat(check(version, server, directory)).contains("(" + ours.get() + ")");
-                    told++;
+                var digest = ConfigDigest.of(Files.readString(server), Files.readString(accounts));
+                if (digest.isPresent()) {
+                    assertThat(testConfig(version, server, directory)).contains("(" + digest.get() + ")");
+                    compared++;
                 }
             }
         }
-        assertThat(told).isGreaterThan(30);
+        assertThat(compared).isGreaterThan(30);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.15.1"})
-    void isThatOfTheServerForHandWrittenSettings(String version, @TempDir Path home) throws Exception {
+    void theDigestOfHandWrittenSettingsMatchesTheServers(String version, @TempDir Path home) throws Exception {
         for (String text : List.of(
                 "max_payload: 8MB",
                 "max_payload = 1k; debug: yes",
@@ -51,20 +51,21 @@ final class ConfigDigestIT {
             Path file = Files.writeString(home.resolve("one.conf"), text);
 
             ConfigDigest.of(text, "")
-                    .ifPresent(ours ->
-                            assertThat(checked(version, file, home)).as(text).contains("(" + ours + ")"));
+                    .ifPresent(digest -> assertThat(testConfigUnchecked(version, file, home))
+                            .as(text)
+                            .contains("(" + digest + ")"));
         }
     }
 
-    private static String checked(String version, Path file, Path directory) {
+    private static String testConfigUnchecked(String version, Path file, Path directory) {
         try {
-            return check(version, file, directory);
+            return testConfig(version, file, directory);
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private static List<Path> servers(Path out) throws IOException {
+    private static List<Path> findServerFiles(Path out) throws IOException {
         try (Stream<Path> files = Files.walk(out)) {
             return files.filter(f -> f.toString().endsWith(".conf") && !f.endsWith("accounts.conf"))
                     .sorted()
@@ -72,7 +73,8 @@ final class ConfigDigestIT {
         }
     }
 
-    private static String check(String version, Path file, Path directory) throws IOException, InterruptedException {
+    private static String testConfig(String version, Path file, Path directory)
+            throws IOException, InterruptedException {
         Path log = directory.resolve("check.txt");
         Process process = new ProcessBuilder(Binaries.of(version).toString(), "-t", "-c", file.toString())
                 .directory(directory.toFile())

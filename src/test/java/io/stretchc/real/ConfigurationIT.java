@@ -21,8 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * {@code nats-server -t} of every compiled file, on four generations, beside what {@code validate} says of the topology
- * on that version. Both agree, but for what a server notices at its start only: {@code no_auth_user} with an nkey on 2.9.
+ * Checks every compiled file with {@code nats-server -t} on four minor versions, and compares the result with that of
+ * {@code validate}. They differ in one case, which a server detects only when it starts: {@code no_auth_user} with an
+ * nkey on 2.9.
  */
 final class ConfigurationIT {
     @ParameterizedTest
@@ -44,31 +45,31 @@ final class ConfigurationIT {
         "leaf, BACKBONE, 2.12.15, true, true",
         "leaf, BACKBONE, 2.15.1, true, true"
     })
-    void serversTakeTheFilesOfWhatTheVersionHas(
-            String topology, String cluster, String version, boolean taken, boolean valid, @TempDir Path home)
+    void serversAcceptCompiledFilesIfTheirVersionHasTheFeatures(
+            String topology, String cluster, String version, boolean accepted, boolean valid, @TempDir Path home)
             throws Exception {
-        List<String> refused = refused(Binaries.of(version), Path.of("out", cluster), home, Map.of());
+        List<String> rejections = findRejections(Binaries.of(version), Path.of("out", cluster), home, Map.of());
 
-        assertThat(refused.isEmpty()).as(() -> String.join("\n", refused)).isEqualTo(taken);
-        assertThat(valid("topologies/" + topology + ".yaml", version)).isEqualTo(valid);
+        assertThat(rejections.isEmpty()).as(() -> String.join("\n", rejections)).isEqualTo(accepted);
+        assertThat(isValid("topologies/" + topology + ".yaml", version)).isEqualTo(valid);
     }
 
     @ParameterizedTest
     @CsvSource({"2.9.10, false", "2.10.27, true", "2.12.15, true", "2.15.1, true"})
-    void productionFilesAreTakenWithCertificatesAndKeys(String version, boolean taken, @TempDir Path home)
+    void serversAcceptTheProductionFilesWithCertificatesAndKeys(String version, boolean accepted, @TempDir Path home)
             throws Exception {
-        var production = Production.in(home);
+        var production = ProductionFixture.create(home);
 
-        List<String> refused = refused(Binaries.of(version), production.out(), home, Production.ENVIRONMENT);
+        List<String> rejections =
+                findRejections(Binaries.of(version), production.out(), home, ProductionFixture.ENVIRONMENT);
 
-        assertThat(refused.isEmpty()).as(() -> String.join("\n", refused)).isEqualTo(taken);
-        assertThat(valid("topologies/production.yaml", version)).isEqualTo(taken);
+        assertThat(rejections.isEmpty()).as(() -> String.join("\n", rejections)).isEqualTo(accepted);
+        assertThat(isValid("topologies/production.yaml", version)).isEqualTo(accepted);
     }
 
-    /** What is compiled from an imported topology is taken, as the imported files were. */
     @ParameterizedTest
     @CsvSource({"2.10.27, STRETCH", "2.12.15, GLOBE", "2.15.1, STRETCH"})
-    void serversTakeWhatComesOfAnImport(String version, String cluster, @TempDir Path home) throws Exception {
+    void serversAcceptFilesCompiledFromAnImport(String version, String cluster, @TempDir Path home) throws Exception {
         Path topology = home.resolve("topology.yaml");
 
         assertThat(run("import", "out/" + cluster, "--server-version", version, "-o", topology.toString()))
@@ -80,13 +81,13 @@ final class ConfigurationIT {
                         home.resolve("out").toString()))
                 .isZero();
 
-        assertThat(refused(Binaries.of(version), home.resolve("out"), home, Map.of()))
+        assertThat(findRejections(Binaries.of(version), home.resolve("out"), home, Map.of()))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.11.17", "2.12.15", "2.14.10", "2.15.3"})
-    void serversTakeMappingsOfTheirSite(String version, @TempDir Path home) throws Exception {
+    void serversAcceptSiteSpecificMappings(String version, @TempDir Path home) throws Exception {
         String topology = Files.readString(Path.of("topologies/stretch.yaml"))
                 .replace("  - name: acc1\n", "  - name: acc1\n    mappings: [{ subject: a, to: b, site: us }]\n");
         Path file = Files.writeString(home.resolve("topology.yaml"), topology);
@@ -95,14 +96,14 @@ final class ConfigurationIT {
                 .isZero();
 
         assertThat(home.resolve("out/STRETCH/servers/us_1.conf")).content().contains("\"a\": \"b\"");
-        assertThat(refused(Binaries.of(version), home.resolve("out"), home, Map.of()))
+        assertThat(findRejections(Binaries.of(version), home.resolve("out"), home, Map.of()))
                 .isEmpty();
     }
 
-    /** What the server says of each file that it does not take. */
-    static List<String> refused(Path binary, Path directory, Path home, Map<String, String> environment)
+    /** Returns the output of {@code nats-server -t} for each file below the directory that it rejects. */
+    static List<String> findRejections(Path binary, Path directory, Path home, Map<String, String> environment)
             throws IOException, InterruptedException {
-        var refused = new ArrayList<String>();
+        var rejections = new ArrayList<String>();
         List<Path> files;
         try (Stream<Path> all = Files.walk(directory.toAbsolutePath())) {
             files = all.filter(f -> f.toString().matches(".*/(servers|arbiters|stand-ins|replacements)/[^/]+\\.conf"))
@@ -120,13 +121,13 @@ final class ConfigurationIT {
             Process check = builder.start();
             assertThat(check.waitFor(3, TimeUnit.MINUTES)).isTrue();
             if (check.exitValue() != 0) {
-                refused.add(Files.readString(log));
+                rejections.add(Files.readString(log));
             }
         }
-        return refused;
+        return rejections;
     }
 
-    private static boolean valid(String topology, String version) {
+    private static boolean isValid(String topology, String version) {
         int code = run("validate", topology, "--server-version", version);
         assertThat(code).isIn(0, 1);
         return code == 0;

@@ -55,7 +55,7 @@ final class DelayedLink implements AutoCloseable {
                     length >= 0;
                     length = from.getInputStream().read(buffer)) {
                 byte[] bytes = Arrays.copyOf(buffer, length);
-                later(() -> {
+                runDelayed(() -> {
                     to.getOutputStream().write(bytes);
                     return bytes.length;
                 });
@@ -63,13 +63,13 @@ final class DelayedLink implements AutoCloseable {
         } catch (IOException e) {
             // the connection broke, which closes the other side too
         }
-        later(() -> {
+        runDelayed(() -> {
             to.close();
             return 0;
         });
     }
 
-    private void later(Callable<Integer> task) {
+    private void runDelayed(Callable<Integer> task) {
         try {
             Future<Integer> unused = delivery.schedule(task, oneWay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,41 +21,37 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Drills under load, all of it by the product's commands: a site lost and got back, once by each way of getting a quorum
- * back, and what else is rehearsed, each on one release.
+ * Runs {@code stretchc drill} under load: the loss and failback of a site with each technique for regaining the quorum,
+ * and every other scenario on at least one version.
  */
 final class DrillIT {
-    private static final int FIRST = 17_500;
+    private static final int FIRST_PORT = 17_500;
 
     @TempDir
     private Path home = Path.of("");
 
-    /** Whatever a drill leaves, this ends; only what has a configuration below the test's own directory. */
     @AfterEach
-    void down() {
-        ProcessHandle.allProcesses()
-                .filter(p ->
-                        p.info().arguments().stream().flatMap(Stream::of).anyMatch(a -> a.startsWith(home.toString())))
-                .forEach(ProcessHandle::destroyForcibly);
+    void killServers() {
+        TestProcesses.killAllUnder(home);
     }
 
     @ParameterizedTest
     @CsvSource("2.15.1, rescue")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void aSiteIsLostAndComesBack(String version, String technique) throws Exception {
-        lostAndBack(version, technique);
+    void aLostSiteIsRecoveredAndFailsBack(String version, String technique) throws Exception {
+        assertRecoveryDrillPasses(version, technique);
     }
 
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"2.10.27, arbiter", "2.12.8, new servers", "2.12.15, stand-ins"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void aSiteIsLostAndComesBackOnOlderReleases(String version, String technique) throws Exception {
-        lostAndBack(version, technique);
+    void aLostSiteIsRecoveredAndFailsBackOnOlderVersions(String version, String technique) throws Exception {
+        assertRecoveryDrillPasses(version, technique);
     }
 
-    private void lostAndBack(String version, String technique) throws Exception {
-        JsonNode report = drill("recover", version);
+    private void assertRecoveryDrillPasses(String version, String technique) throws Exception {
+        JsonNode report = runDrill("recover", version);
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("technique").asText()).isEqualTo(technique);
@@ -71,18 +66,18 @@ final class DrillIT {
     }
 
     /**
-     * 80 ms there and back, and writers in both sites that send to each stream twenty times a second. Each plan comes to its end
-     * at once, so that nobody runs it again.
+     * The round trip is 80 ms, and writers in both sites publish to each stream twenty times a second. Each plan must
+     * finish in its first attempt.
      */
     @ParameterizedTest
     @CsvSource({"recover, 2.12.15, 2", "retag, 2.15.1, 1"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     @Tag("long")
-    void sitesMayBeFarApart(String scenario, String version, int plans) throws Exception {
-        Networks.assumeDistance();
+    void plansFinishInOneAttemptBetweenDistantSites(String scenario, String version, int plans) throws Exception {
+        NetworkAssumptions.assumeDistance();
 
         JsonNode report =
-                drill(scenario, version, List.of("--netns", "--delay", "40ms", "--jitter", "5ms", "--rate", "200"));
+                runDrill(scenario, version, List.of("--netns", "--delay", "40ms", "--jitter", "5ms", "--rate", "200"));
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("rpo").path("lost_though_held").asLong(-1)).isZero();
@@ -95,8 +90,8 @@ final class DrillIT {
     @ParameterizedTest
     @CsvSource({"2.9.10", "2.15.1"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void aSiteComesBackUnderItsOldNames(String version) throws Exception {
-        JsonNode report = drill("same-names", version);
+    void aLostSiteIsRebuiltUnderItsOldNames(String version) throws Exception {
+        JsonNode report = runDrill("same-names", version);
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("rpo").path("lost_though_held").asLong(-1)).isZero();
@@ -123,12 +118,12 @@ final class DrillIT {
         "rotate-ca, 2.12.15, 3"
     })
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void nothingAcknowledgedIsLostAndTheClusterIsWhole(String scenario, String version, int plans) throws Exception {
-        nothingLost(scenario, version, plans);
+    void aMaintenanceDrillLosesNoAcknowledgedMessage(String scenario, String version, int plans) throws Exception {
+        assertDrillLosesNothing(scenario, version, plans);
     }
 
-    private void nothingLost(String scenario, String version, int plans) throws Exception {
-        JsonNode report = drill(scenario, version);
+    private void assertDrillLosesNothing(String scenario, String version, int plans) throws Exception {
+        JsonNode report = runDrill(scenario, version);
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("technique").asText()).isEqualTo("none needed");
@@ -141,27 +136,27 @@ final class DrillIT {
     @EnabledIf("io.stretchc.lab.process.Lab#canFill")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aServerWithAFullDiskKeepsItsStore() throws Exception {
-        nothingLost("disk-full", "2.10.27", 1);
+        assertDrillLosesNothing("disk-full", "2.10.27", 1);
     }
 
     @Tag("long")
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void aStreamOfFiveReplicasGetsThemBack() throws Exception {
-        JsonNode report = drill("five-replicas", "2.15.1");
+    void aStreamWithFiveReplicasRegainsThemAfterASiteLoss() throws Exception {
+        JsonNode report = runDrill("five-replicas", "2.15.1");
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("rpo").path("lost_though_held").asLong(-1)).isZero();
         assertThat(report.path("applied")).hasSize(2);
     }
 
-    /** The meta group keeps its quorum, and a stream is left with one of three copies. */
+    /** The meta group keeps its quorum, and a stream is left with one of three replicas. */
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"2.12.15", "2.15.1"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void serversOfBothSitesAreLostAndComeBack(String version) throws Exception {
-        JsonNode report = drill("recover", version, "--lost", "emea_1,us_1");
+    void lostServersOfBothSitesAreRecovered(String version) throws Exception {
+        JsonNode report = runDrill("recover", version, "--lost", "emea_1,us_1");
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("technique").asText()).isEqualTo("none needed");
@@ -169,16 +164,16 @@ final class DrillIT {
         assertThat(report.path("applied")).hasSize(2);
     }
 
-    private JsonNode drill(String scenario, String version, String... more) throws Exception {
-        var words = new ArrayList<>(List.of("--ports", Integer.toString(FIRST), "--rate", "50"));
-        words.addAll(List.of(more));
-        return drill(scenario, version, words);
+    private JsonNode runDrill(String scenario, String version, String... more) throws Exception {
+        var arguments = new ArrayList<>(List.of("--ports", Integer.toString(FIRST_PORT), "--rate", "50"));
+        arguments.addAll(List.of(more));
+        return runDrill(scenario, version, arguments);
     }
 
-    private JsonNode drill(String scenario, String version, List<String> more) throws Exception {
+    private JsonNode runDrill(String scenario, String version, List<String> more) throws Exception {
         Map<String, String> environment = new TreeMap<>(System.getenv());
         environment.put("STRETCHC_STATE", home.toString());
-        var words = new ArrayList<>(List.of(
+        var arguments = new ArrayList<>(List.of(
                 "drill",
                 "topologies/stretch.yaml",
                 "--scenario",
@@ -189,11 +184,11 @@ final class DrillIT {
                 home.resolve("out").toString(),
                 "--format",
                 "json"));
-        words.addAll(more);
-        Stretchc drill = Stretchc.run(environment, words.toArray(String[]::new));
+        arguments.addAll(more);
+        CommandRun drill = CommandRun.run(environment, arguments.toArray(String[]::new));
         assertThat(drill.code()).as(drill.err() + drill.out()).isZero();
         assertThat(Files.readString(home.resolve("out/junit.xml"), StandardCharsets.UTF_8))
                 .doesNotContain("<failure");
-        return SystemView.json(drill.out());
+        return SystemView.parseJson(drill.out());
     }
 }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two of three replicas come back with empty disks while the third is down: up to 2.14 they elect an empty leader, and what
- * was acknowledged before is gone. The audit says exactly what.
+ * Two of three replicas restart with empty disks while the third is down. Up to 2.14 they elect an empty leader, and
+ * the messages acknowledged before are lost.
  */
 @Tag("long")
 final class EmptyQuorumIT {
@@ -29,15 +29,15 @@ final class EmptyQuorumIT {
     private static final String STREAM = "LOAD_R3";
 
     @Test
-    void theAuditSaysExactlyWhatIsLost(@TempDir Path home) throws Exception {
+    void theAuditReportsExactlyTheMessagesLostToAnEmptyQuorum(@TempDir Path home) throws Exception {
         Path ledger = home.resolve("ledger.jsonl");
-        var lines = new LedgerFileLines(ledger);
+        var lines = new LedgerLines(ledger);
         try (var observed = ObservedCluster.boot("2.10.27", home, PORTS);
-                var view = SystemView.connect(ObservedCluster.client(PORTS)
+                var view = SystemView.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("admin", "stretch")
                         .build())) {
-            observed.cluster().awaitMetaGroup(view, ObservedCluster.SIX);
-            var load = CompletableFuture.supplyAsync(() -> Stretchc.run(
+            observed.cluster().awaitMetaGroup(view, ObservedCluster.SERVERS);
+            var load = CompletableFuture.supplyAsync(() -> CommandRun.run(
                     ObservedCluster.ENVIRONMENT,
                     "lab",
                     "load",
@@ -64,10 +64,10 @@ final class EmptyQuorumIT {
             int before = lines.acked(STREAM).size();
             await().until(() -> load.isDone() || lines.acked(STREAM).size() > before + 50);
             observed.cluster().start("servers/emea_1.conf");
-            Stretchc loaded = load.get();
+            CommandRun loaded = load.get();
             assertThat(loaded.code()).as(loaded.toString()).isZero();
 
-            Stretchc audit = Stretchc.run(
+            CommandRun audit = CommandRun.run(
                     ObservedCluster.ENVIRONMENT,
                     "lab",
                     "audit",
@@ -79,17 +79,18 @@ final class EmptyQuorumIT {
                     "--patience",
                     "5s");
             assertThat(audit.code()).as(audit.toString()).isEqualTo(3);
-            JsonNode stream = SystemView.json(audit.out()).path("streams").get(0);
+            JsonNode stream = SystemView.parseJson(audit.out()).path("streams").get(0);
             var lost = new TreeSet<>(lines.acked(STREAM));
-            lost.removeAll(stored());
+            lost.removeAll(readStoredMessages());
             assertThat(lost).as("what this test itself finds missing").hasSizeGreaterThan(150);
-            JsonNode told = stream.path("lost");
-            assertThat(told.path("messages").asInt()).as(audit.out()).isEqualTo(lost.size());
-            assertThat(told.path("prefix").path("messages").asInt()).isEqualTo(lost.size());
-            assertThat(intervals(told.path("prefix").path("intervals"))).isEqualTo(lost);
-            assertThat(told.path("rpo_seconds").asDouble()).isGreaterThan(1);
+            JsonNode reported = stream.path("lost");
+            assertThat(reported.path("messages").asInt()).as(audit.out()).isEqualTo(lost.size());
+            assertThat(reported.path("prefix").path("messages").asInt()).isEqualTo(lost.size());
+            assertThat(expandIntervals(reported.path("prefix").path("intervals")))
+                    .isEqualTo(lost);
+            assertThat(reported.path("rpo_seconds").asDouble()).isGreaterThan(1);
             assertThat(stream.path("leader").asText()).isIn("us_1", "us_2");
-            // emea_1 is often left with its old messages at the sequences of the new ones, and calls itself current
+            // emea_1 often keeps its old messages at the sequences of the new ones, and still reports itself current.
             assertThat(stream.path("diverged")).allSatisfy(d -> {
                 assertThat(d.path("server").asText()).isEqualTo("emea_1");
                 assertThat(d.path("leader_has")).isNotEqualTo(d.path("server_has"));
@@ -97,7 +98,8 @@ final class EmptyQuorumIT {
         }
     }
 
-    private static Set<String> intervals(JsonNode texts) {
+    /** Expands intervals such as {@code w1:3-5} into {@code WRITER:COUNTER} entries. */
+    private static Set<String> expandIntervals(JsonNode texts) {
         var all = new TreeSet<String>();
         for (JsonNode text : texts) {
             String[] parts = text.asText().split("[:-]", -1);
@@ -108,15 +110,15 @@ final class EmptyQuorumIT {
         return all;
     }
 
-    /** What the leader gives, sequence by sequence. */
-    private static Set<String> stored() throws IOException, JetStreamApiException {
+    /** Reads every message from the leader, and returns each as {@code WRITER:COUNTER}. */
+    private static Set<String> readStoredMessages() throws IOException, JetStreamApiException {
         var stored = new TreeSet<String>();
-        try (var user = Client.connect(
-                ObservedCluster.client(PORTS).userInfo("acc1", "stretch").build())) {
-            var manage = user.connection().jetStreamManagement();
-            var state = manage.getStreamInfo(STREAM).getStreamState();
+        try (var user = TestClient.connect(
+                ObservedCluster.clientOptions(PORTS).userInfo("acc1", "stretch").build())) {
+            var management = user.connection().jetStreamManagement();
+            var state = management.getStreamInfo(STREAM).getStreamState();
             for (long s = state.getFirstSequence(); s <= state.getLastSequence(); s++) {
-                String text = new String(manage.getMessage(STREAM, s).getData(), StandardCharsets.UTF_8);
+                String text = new String(management.getMessage(STREAM, s).getData(), StandardCharsets.UTF_8);
                 Payload.parse(text).ifPresent(p -> stored.add(p.writer() + ":" + p.counter()));
             }
         }

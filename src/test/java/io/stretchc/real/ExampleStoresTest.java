@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the example lifecycle commands do to a store, on a host that is a directory. The store is a symbolic link. */
+/** Runs the store commands of the example lifecycles on a host that is a directory. The store is a symbolic link. */
 @EnabledOnOs(OS.LINUX)
 final class ExampleStoresTest {
     private static final Path EXAMPLES = Path.of("src/docs/examples").toAbsolutePath();
@@ -24,7 +24,7 @@ final class ExampleStoresTest {
     private Path volume = Path.of("");
 
     @BeforeEach
-    void store() throws IOException {
+    void createStore() throws IOException {
         volume = Files.createDirectories(hosts.resolve("h1/volume"));
         Files.createSymbolicLink(hosts.resolve("h1/store"), volume);
     }

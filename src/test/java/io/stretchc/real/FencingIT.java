@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command of the shipped boot unit, and {@code status}, while the larger of two sites is lost and returns. */
+/** Runs the command of the shipped boot unit, and {@code status}, while the larger of two sites is lost and returns. */
 final class FencingIT {
     private static final Path UNIT = Path.of("src/docs/examples/nats-boot@.service");
     private static final Map<String, String> ENVIRONMENT = Map.of("FENCING_PASSWORD", "a-secret");
     private static final List<String> US = List.of("us_1", "us_2", "us_3");
-    private static final String SURVIVOR = "nats://127.0.0.1:19501";
+    private static final String SURVIVOR_URL = "nats://127.0.0.1:19501";
     private static final String TOPOLOGY = """
             format: 1
             cluster: { name: FENCE, server_version: "2.12.15", unique_tag: "unique:" }
@@ -53,7 +53,7 @@ final class FencingIT {
     void aLostSiteStaysStoppedAndIsReportedIfSomeoneStartsIt() throws Exception {
         Path compiled = compile(TOPOLOGY);
         try (var cluster = RealCluster.boot(Binaries.of("2.12.15"), compiled, home, ENVIRONMENT);
-                var view = SystemView.connect(RealCluster.client(SURVIVOR)
+                var view = SystemView.connect(RealCluster.clientOptions(SURVIVOR_URL)
                         .userInfo("admin", "a-secret")
                         .build())) {
             cluster.awaitMetaGroup(view, List.of("eu_1", "eu_2", "us_1", "us_2", "us_3"));
@@ -66,16 +66,18 @@ final class FencingIT {
             await().untilAsserted(() -> assertBoot(3, "Its site may have been declared lost", "servers/us_1.conf"));
 
             cluster.start("stand-ins/us_2.conf");
-            await().untilAsserted(() -> assertBoot(finalNo(), "a stand-in is running for `us_2`", "servers/us_1.conf"));
+            await().untilAsserted(() ->
+                    assertBoot(noRetryExitCode(), "a stand-in is running for `us_2`", "servers/us_1.conf"));
 
             cluster.start("stand-ins/us_1.conf");
             cluster.start("stand-ins/us_3.conf");
             cluster.awaitLeaderAmong(view, List.of("eu_1", "eu_2"));
-            assertBoot(finalNo(), "A stand-in is running under its name", "servers/us_1.conf");
+            assertBoot(noRetryExitCode(), "A stand-in is running under its name", "servers/us_1.conf");
 
             await().untilAsserted(() ->
                     assertThat(run("plan", "-o", home + "/restore.yaml").code()).isZero());
-            try (var lost = RealCluster.boot(Binaries.of("2.12.15"), partitioned(compiled), home, ENVIRONMENT)) {
+            try (var lost =
+                    RealCluster.boot(Binaries.of("2.12.15"), writePartitionedConfigs(compiled), home, ENVIRONMENT)) {
                 assertThat(lost.names()).isEqualTo(US);
                 assertSplitBrain();
             }
@@ -91,7 +93,7 @@ final class FencingIT {
     @Test
     void aServerWithoutAStoreStartsOnlyIfTheTopologyOptsOut() throws IOException {
         compile(TOPOLOGY);
-        assertBoot(finalNo(), "has no Raft state", "servers/us_1.conf");
+        assertBoot(noRetryExitCode(), "has no Raft state", "servers/us_1.conf");
 
         compile(TOPOLOGY.replace("name: FENCE,", "name: FENCE, fencing: false,"));
         assertBoot(0, "`fencing: false`", "servers/us_1.conf");
@@ -99,14 +101,15 @@ final class FencingIT {
 
     private void assertSplitBrain() {
         await().untilAsserted(() -> {
-            JsonNode status = SystemView.json(run("status", "--format", "json").out());
+            JsonNode status =
+                    SystemView.parseJson(run("status", "--format", "json").out());
             assertThat(status.path("state").asText()).isEqualTo("split");
             assertThat(status.path("split_brain").path("sides")).hasSize(2).allSatisfy(side -> {
                 assertThat(side.path("meta_leader").isTextual()).isTrue();
                 assertThat(side.path("servers")).hasSize(side.path("lost").asBoolean() ? 3 : 5);
             });
         });
-        Stretchc status = run("status", "--exit-code", "--server", SURVIVOR);
+        CommandRun status = run("status", "--exit-code", "--server", SURVIVOR_URL);
         assertThat(status.code()).isEqualTo(3);
         assertThat(status.out())
                 .contains("split-brain", "First stop `us_1` (host `127.0.0.1`", "copy their stores")
@@ -114,17 +117,21 @@ final class FencingIT {
         assertThat(run("status", "--format", "openmetrics").out())
                 .contains("stretchc_cluster_state{cluster=\"FENCE\",state=\"split\"} 1");
 
-        Stretchc plan = run("plan", "--server", SURVIVOR);
+        CommandRun plan = run("plan", "--server", SURVIVOR_URL);
         assertThat(plan.code()).isEqualTo(4);
         assertThat(plan.err()).contains("refused: Split-brain", "Do not repair the link yet");
 
-        Stretchc apply = Stretchc.run(ENVIRONMENT, "apply", home + "/restore.yaml", "--dry-run", "--server", SURVIVOR);
+        CommandRun apply =
+                CommandRun.run(ENVIRONMENT, "apply", home + "/restore.yaml", "--dry-run", "--server", SURVIVOR_URL);
         assertThat(apply.code()).isEqualTo(4);
         assertThat(apply.err()).contains("Split-brain");
     }
 
-    /** Configurations with which the servers of {@code us} reach only each other, while clients reach them as before. */
-    private Path partitioned(Path compiled) throws IOException {
+    /**
+     * Writes configurations in which the servers of {@code us} have routes only to each other. Their client ports stay
+     * the same.
+     */
+    private Path writePartitionedConfigs(Path compiled) throws IOException {
         Path apart = home.resolve("partitioned");
         Files.createDirectories(apart.resolve("servers"));
         Files.copy(compiled.resolve("accounts.conf"), apart.resolve("accounts.conf"));
@@ -139,23 +146,23 @@ final class FencingIT {
 
     /** Runs the unit's command, with the files of this test in place of those in {@code /etc/nats}. */
     private void assertBoot(int code, String reason, String config) throws IOException {
-        String[] arguments = Stream.of(setting("ExecStart").split(" "))
+        String[] arguments = Stream.of(readUnitSetting("ExecStart").split(" "))
                 .dropWhile(word -> !word.equals("stretchc"))
                 .skip(1)
                 .map(word -> word.replace("/etc/nats/servers/%i.conf", home + "/out/FENCE/" + config))
                 .map(word -> word.replace("/etc/nats", home.toString()))
                 .toArray(String[]::new);
-        Stretchc check = Stretchc.run(ENVIRONMENT, arguments);
+        CommandRun check = CommandRun.run(ENVIRONMENT, arguments);
         assertThat(check.out()).as(check.toString()).contains(reason);
         assertThat(check.code()).isEqualTo(code);
     }
 
     /** The exit code after which the unit stops retrying. */
-    private static int finalNo() throws IOException {
-        return Integer.parseInt(setting("RestartPreventExitStatus"));
+    private static int noRetryExitCode() throws IOException {
+        return Integer.parseInt(readUnitSetting("RestartPreventExitStatus"));
     }
 
-    private static String setting(String key) throws IOException {
+    private static String readUnitSetting(String key) throws IOException {
         return Files.readAllLines(UNIT).stream()
                 .filter(line -> line.startsWith(key + "="))
                 .map(line -> line.substring(key.length() + 1))
@@ -164,12 +171,13 @@ final class FencingIT {
     }
 
     private Path compile(String topology) throws IOException {
-        return Compiled.text("topology.yaml", topology.formatted(home), home).resolve("FENCE");
+        return CompiledTopologies.compileText("topology.yaml", topology.formatted(home), home)
+                .resolve("FENCE");
     }
 
-    private Stretchc run(String command, String... options) {
+    private CommandRun run(String command, String... options) {
         Stream<String> words = Stream.of(command, home.resolve("topology.yaml").toString());
-        return Stretchc.run(
+        return CommandRun.run(
                 ENVIRONMENT, Stream.concat(words, Stream.of(options)).toArray(String[]::new));
     }
 }

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Keeps tests apart that boot the committed configurations, and with them their ports: they run in two processes. */
+/**
+ * Serializes the test classes that use the ports of the committed topologies. It is a file lock, because the tests run
+ * in several JVMs.
+ */
 final class FixedPorts implements BeforeAllCallback, AfterAllCallback {
     private @Nullable FileChannel file;
     private @Nullable FileLock lock;

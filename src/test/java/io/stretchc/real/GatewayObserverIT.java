@@ -13,23 +13,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two clusters linked by gateways, with TLS and a login by nkey: one meta group, one snapshot, and no false alarm. */
+/**
+ * Observes two clusters that gateways link, over TLS and with an nkey. They are one meta group and give one snapshot.
+ */
 @ExtendWith(FixedPorts.class)
 final class GatewayObserverIT {
     @Test
     void linkedClustersAreOneMetaGroupAndNotASecondCluster(@TempDir Path home) throws Exception {
-        var production = Production.in(home);
+        var production = ProductionFixture.create(home);
         Path binary = Binaries.of("2.12.15");
         Path seed = Files.writeString(
                 home.resolve("admin.nk"), new String(production.admin().getSeed()));
         Path file = home.resolve("snapshot.json");
-        try (var hub = RealCluster.boot(binary, production.out().resolve("PROD"), home, Production.ENVIRONMENT);
+        try (var hub = RealCluster.boot(binary, production.out().resolve("PROD"), home, ProductionFixture.ENVIRONMENT);
                 var apac = RealCluster.boot(binary, production.out().resolve("PROD-APAC"), home)) {
             assertThat(hub.names()).hasSize(6);
             assertThat(apac.names()).hasSize(2);
 
             await().untilAsserted(() -> {
-                Stretchc run = Stretchc.run(
+                CommandRun run = CommandRun.run(
                         Map.of("HOME", home.toString()),
                         "observe",
                         home.resolve("production.yaml").toString(),
@@ -41,16 +43,16 @@ final class GatewayObserverIT {
                         file.toString());
 
                 assertThat(run.code()).as(run.err()).isZero();
-                assertWhole(ObservedCluster.read(file));
+                assertBothClustersObserved(ObservedCluster.readSnapshot(file));
             });
 
-            Stretchc status = Stretchc.run(
+            CommandRun status = CommandRun.run(
                     Map.of("HOME", home.toString()),
                     "status",
                     home.resolve("production.yaml").toString(),
                     "--snapshot",
                     file.toString());
-            Stretchc purge = Stretchc.run(
+            CommandRun purge = CommandRun.run(
                     Map.of("HOME", home.toString()),
                     "plan",
                     "purge",
@@ -64,7 +66,7 @@ final class GatewayObserverIT {
         }
     }
 
-    private static void assertWhole(ClusterSnapshot snapshot) {
+    private static void assertBothClustersObserved(ClusterSnapshot snapshot) {
         assertThat(snapshot.cluster()).isEqualTo("PROD");
         assertThat(snapshot.servers()).hasSize(8);
         assertThat(snapshot.members()).hasSize(6).allMatch(s -> s.site() != null);

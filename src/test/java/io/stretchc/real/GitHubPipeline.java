@@ -95,7 +95,7 @@ final class GitHubPipeline extends Pipeline {
                     machine.home().toString()));
         }
 
-        /** The exit code of the step that failed, and the log followed by the summary. */
+        /** Returns the exit code of the step that failed, and the log followed by the summary. */
         JobShell.Result result() throws Exception {
             Path summary = machine.home().resolve("summary");
             return new JobShell.Result(code, log + (Files.exists(summary) ? Files.readString(summary) : ""));

@@ -51,7 +51,7 @@ final class GitRepository {
         engineer.require("git reset -q --hard HEAD^1");
     }
 
-    /** The commit of a ref in the bare repository; empty if there is none. */
+    /** Returns the commit of a ref in the bare repository, or an empty string. */
     String revision(String ref) throws Exception {
         return engineer.require("git ls-remote origin '" + ref + "' | cut -f1").strip();
     }

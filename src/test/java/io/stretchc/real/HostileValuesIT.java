@@ -32,7 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Hostile values that a topology takes, on a running server: it reports, and acts on, exactly these. */
+/**
+ * Values that look like configuration syntax pass through the compiler unchanged: a running server reports and enforces
+ * exactly what the topology says.
+ */
 final class HostileValuesIT {
     private static final String ADDRESS = "nats://127.0.0.1:4790";
     private static final String BASE_PATH = "/include/...~-_/.x";
@@ -84,7 +87,7 @@ final class HostileValuesIT {
             "\ud83d\ude00",
             "e\u0301");
 
-    /** An account with a user and what that user may publish and receive, from one value. */
+    /** An account, its user and the one subject that the user may use, all derived from one value. */
     private record Tenant(String account, String user, String subject) {
         static Tenant of(int number, String value) {
             boolean legal = value.matches("[^\\s*>\"'/\\\\$][^\\s*>\"'/\\\\]*");
@@ -106,23 +109,24 @@ final class HostileValuesIT {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.1"})
     void aServerReportsEveryValueAsItIsInTheTopology(String version, @TempDir Path home) throws Exception {
-        boolean old = version.startsWith("2.9."); // tells neither the prefix nor permissions
+        boolean isVersion29 = version.startsWith("2.9."); // 2.9 reports neither the tag prefix nor permissions.
         Path binary = Binaries.of(version);
         String store = home.resolve("st\"o're ${HOME} {x} # \\n \ud83d\ude00").toString();
         List<String> origins =
                 List.of("https://o.example/\"'{}$VAR#;\\n", "https://o.example/" + "'$VAR{#}".repeat(1_000_000 / 8));
         List<Tenant> tenants = tenants();
-        Path out = Compiled.text("hostile.yaml", topology(version, store, origins, tenants), home);
+        Path out = CompiledTopologies.compileText("hostile.yaml", topology(version, store, origins, tenants), home);
 
-        assertTaken(binary, out.resolve("HOSTILE/servers/h_1.conf"), home);
+        assertConfigAccepted(binary, out.resolve("HOSTILE/servers/h_1.conf"), home);
         try (var server = RealServer.start(binary, out.resolve("HOSTILE"), "servers/h_1.conf", home, Map.of());
-                var view = SystemView.connect(client(ADMIN))) {
-            assertThat(server.alive()).as(server.log()).isTrue();
-            assertVarz(varz(), store, origins);
-            if (!old) {
-                assertThat(varz().at("/jetstream/config/unique_tag").asText()).isEqualTo(PREFIX);
+                var view = SystemView.connect(clientOptions(ADMIN))) {
+            assertThat(server.isAlive()).as(server.log()).isTrue();
+            assertVarz(fetchVarz(), store, origins);
+            if (!isVersion29) {
+                assertThat(fetchVarz().at("/jetstream/config/unique_tag").asText())
+                        .isEqualTo(PREFIX);
             }
-            assertTenants(view, tenants, !old);
+            assertTenants(view, tenants, !isVersion29);
             assertThat(Path.of(store, "jetstream")).isDirectory();
         }
     }
@@ -139,54 +143,57 @@ final class HostileValuesIT {
         assertThat(texts(varz.path("websocket").path("allowed_origins"))).isEqualTo(origins);
     }
 
-    private static void assertTenants(SystemView view, List<Tenant> tenants, boolean tellsPermissions)
+    private static void assertTenants(SystemView view, List<Tenant> tenants, boolean reportsPermissions)
             throws Exception {
-        var clients = new ArrayList<Client>();
+        var clients = new ArrayList<TestClient>();
         try {
-            for (Tenant t : tenants) {
-                var client = new Client(Nats.connect(client(t.user)));
+            for (Tenant tenant : tenants) {
+                var client = new TestClient(Nats.connect(clientOptions(tenant.user)));
                 clients.add(client);
-                assertPermissions(client.connection(), t, tellsPermissions);
+                assertPermissions(client.connection(), tenant, reportsPermissions);
             }
-            JsonNode connz = view.ask("$SYS.REQ.SERVER.PING.CONNZ", "{\"auth\": true, \"limit\": 1000}")
+            JsonNode connz = view.requestAll("$SYS.REQ.SERVER.PING.CONNZ", "{\"auth\": true, \"limit\": 1000}")
                     .get(0);
             assertThat(connz.path("data").path("connections"))
                     .extracting(c -> c.path("account").asText() + " "
                             + c.path("authorized_user").asText())
-                    .containsAll(
-                            tenants.stream().map(t -> t.account + " " + t.user).toList())
+                    .containsAll(tenants.stream()
+                            .map(tenant -> tenant.account + " " + tenant.user)
+                            .toList())
                     .contains(SYSTEM + " " + ADMIN);
-            JsonNode jsz = view.ask("$SYS.REQ.SERVER.PING.JSZ", "{\"accounts\": true, \"limit\": 1000}")
+            JsonNode jsz = view.requestAll("$SYS.REQ.SERVER.PING.JSZ", "{\"accounts\": true, \"limit\": 1000}")
                     .get(0);
             assertThat(jsz.path("data").path("account_details"))
                     .extracting(a -> a.path("name").asText())
                     .containsExactlyInAnyOrderElementsOf(
                             tenants.stream().map(Tenant::account).toList());
         } finally {
-            clients.forEach(Client::close);
+            clients.forEach(TestClient::close);
         }
     }
 
-    /** The user reaches its subject and no other. */
-    private static void assertPermissions(Connection connection, Tenant t, boolean tellsPermissions) throws Exception {
-        Subscription own = connection.subscribe(t.subject);
-        connection.publish(t.subject, new byte[] {42});
-        assertThat(own.nextMessage(Duration.ofSeconds(5))).as(t.subject).isNotNull();
+    /** Asserts that the user can use its own subject and no other. */
+    private static void assertPermissions(Connection connection, Tenant tenant, boolean reportsPermissions)
+            throws Exception {
+        Subscription own = connection.subscribe(tenant.subject);
+        connection.publish(tenant.subject, new byte[] {42});
+        assertThat(own.nextMessage(Duration.ofSeconds(5))).as(tenant.subject).isNotNull();
         connection.publish("other", new byte[0]);
         await().pollInterval(Duration.ofMillis(5))
                 .until(() -> String.valueOf(connection.getLastError()).contains("Permissions Violation"));
-        if (tellsPermissions) {
+        if (reportsPermissions) {
             var reply = Objects.requireNonNull(
                     connection.request("$SYS.REQ.USER.INFO", new byte[0], Duration.ofSeconds(5)), "an answer");
             JsonNode info = new ObjectMapper().readTree(reply.getData()).path("data");
-            assertThat(info.path("user").asText()).isEqualTo(t.user);
-            assertThat(info.path("account").asText()).isEqualTo(t.account);
+            assertThat(info.path("user").asText()).isEqualTo(tenant.user);
+            assertThat(info.path("account").asText()).isEqualTo(tenant.account);
             assertThat(texts(info.path("permissions").path("publish").path("allow")))
-                    .containsExactlyInAnyOrder(t.subject, "$SYS.REQ.USER.INFO");
+                    .containsExactlyInAnyOrder(tenant.subject, "$SYS.REQ.USER.INFO");
         }
     }
 
-    private static void assertTaken(Path binary, Path file, Path home) throws IOException, InterruptedException {
+    private static void assertConfigAccepted(Path binary, Path file, Path home)
+            throws IOException, InterruptedException {
         Path log = home.resolve("check.log");
         Process check = new ProcessBuilder(binary.toString(), "-t", "-c", file.toString())
                 .directory(home.toFile())
@@ -238,7 +245,7 @@ final class HostileValuesIT {
         return tenants;
     }
 
-    /** Values as tags that the server does not trim or fold. */
+    /** Returns the values as tags, except those that the server would trim or fold to lower case. */
     private static List<String> tags() {
         return VALUES.stream()
                 .flatMap(v -> Stream.of(v, "t" + v + "t"))
@@ -246,13 +253,13 @@ final class HostileValuesIT {
                 .toList();
     }
 
-    private static JsonNode varz() throws IOException, InterruptedException {
+    private static JsonNode fetchVarz() throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:8790" + BASE_PATH + "/varz"))
                 .timeout(Duration.ofSeconds(10))
                 .build();
         HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).isEqualTo(200);
-        return SystemView.json(response.body());
+        return SystemView.parseJson(response.body());
     }
 
     private static List<String> texts(JsonNode list) {
@@ -261,8 +268,8 @@ final class HostileValuesIT {
         return texts;
     }
 
-    private static Options client(String user) {
-        return RealCluster.client(ADDRESS)
+    private static Options clientOptions(String user) {
+        return RealCluster.clientOptions(ADDRESS)
                 .userInfo(user, "stretch")
                 .supportUTF8Subjects()
                 .errorListener(new ErrorListener() {})

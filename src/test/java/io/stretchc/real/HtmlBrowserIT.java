@@ -19,79 +19,89 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pages in a real browser: no complaint, nothing from outside, nothing wider than a telephone. */
+/**
+ * Opens the HTML pages in a real browser: they cause no errors, load nothing external, and fit the screen of a phone.
+ */
 final class HtmlBrowserIT {
-    private static final Path PICTURES = Path.of("target/pictures");
+    private static final Path SCREENSHOTS = Path.of("target/pictures");
 
-    /** The number of steps of which the commands can be seen. */
-    private static final String SEEN =
+    /** A script that counts the visible command blocks of steps. */
+    private static final String COUNT_VISIBLE_COMMANDS =
             "[...document.querySelectorAll('.step pre')].filter(e => e.checkVisibility()).length";
 
     @Test
-    void thePagesAreFineOnATelephoneAndOnADesk(@TempDir Path home) throws Exception {
+    void thePagesRenderWithoutErrorsAtPhoneAndDesktopWidth(@TempDir Path home) throws Exception {
         Optional<Path> chromium = Browser.find();
         assumeTrue(
                 chromium.isPresent(),
                 "no browser: neither is CHROMIUM set nor chromium, chromium-browser, google-chrome or chrome on PATH");
-        Files.createDirectories(PICTURES);
+        Files.createDirectories(SCREENSHOTS);
         try (Browser browser = Browser.open(chromium.get(), home.resolve("profile"))) {
             for (String plan : new String[] {"recover-2.10.27", "recover-2.12.15", "upgrade-2.12.15"}) {
                 String[] scenario = plan.split("-", 2);
-                look(
+                assertRenders(
                         browser,
-                        plan(
+                        writePlanPage(
                                 home,
                                 plan,
                                 PlannedScenario.of(scenario[0], scenario[1]).plan()),
                         plan);
-                steps(browser);
+                assertStepsCollapsed(browser);
             }
-            look(browser, plan(home, "many", LostSite.recoverMany(2000, "2.10.27")), "many");
-            steps(browser);
+            assertRenders(browser, writePlanPage(home, "many", LostSite.recoverMany(2000, "2.10.27")), "many");
+            assertStepsCollapsed(browser);
             String words = "a-name-without-any-place-to-break-it-" + "x".repeat(200);
-            look(
+            assertRenders(
                     browser,
-                    page(home, "hostile", report(DrillReport.Outcome.BROKEN, words + "<script>alert(1)</script>")),
+                    writePage(
+                            home,
+                            "hostile",
+                            renderReport(DrillReport.Outcome.BROKEN, words + "<script>alert(1)</script>")),
                     "drill-hostile");
-            look(browser, page(home, "drill", report(DrillReport.Outcome.PASSED, "STRETCH")), "drill");
+            assertRenders(
+                    browser, writePage(home, "drill", renderReport(DrillReport.Outcome.PASSED, "STRETCH")), "drill");
         }
     }
 
-    private static Path plan(Path home, String name, Plan plan) throws Exception {
+    private static Path writePlanPage(Path home, String name, Plan plan) throws Exception {
         Path file = Files.writeString(home.resolve(name + ".yaml"), new PlanCodec().yaml(plan));
-        Stretchc shown = Stretchc.run(Map.of(), "show", file.toString(), "--format", "html");
+        CommandRun shown = CommandRun.run(Map.of(), "show", file.toString(), "--format", "html");
         assertThat(shown.code()).as(shown.err()).isZero();
-        return page(home, name, shown.out());
+        return writePage(home, name, shown.out());
     }
 
-    /** The command is the first thing to see; steps are folded, those alike into one, and open on paper. */
-    private static void steps(Browser browser) throws Exception {
-        assertThat(browser.number("document.getElementById('command').getBoundingClientRect().top"))
+    /**
+     * Asserts that the apply command is at the top, and that steps are grouped, collapsed on screen and expanded in
+     * print.
+     */
+    private static void assertStepsCollapsed(Browser browser) throws Exception {
+        assertThat(browser.evaluateNumber("document.getElementById('command').getBoundingClientRect().top"))
                 .isLessThan(150);
-        assertThat(browser.number("document.querySelectorAll('.step').length")).isLessThan(20);
-        assertThat(browser.number(SEEN)).isZero();
-        browser.print();
-        assertThat(browser.number(SEEN)).isGreaterThan(3);
+        assertThat(browser.evaluateNumber("document.querySelectorAll('.step').length"))
+                .isLessThan(20);
+        assertThat(browser.evaluateNumber(COUNT_VISIBLE_COMMANDS)).isZero();
+        browser.emulatePrint();
+        assertThat(browser.evaluateNumber(COUNT_VISIBLE_COMMANDS)).isGreaterThan(3);
     }
 
-    private static void look(Browser browser, Path page, String name) throws Exception {
+    private static void assertRenders(Browser browser, Path page, String name) throws Exception {
         for (int width : new int[] {390, 1280}) {
             String scheme = width == 390 ? "dark" : "light";
             browser.show(page, width, 812, scheme);
 
-            assertThat(browser.number("document.documentElement.scrollWidth"))
+            assertThat(browser.evaluateNumber("document.documentElement.scrollWidth"))
                     .as("%s at %d", name, width)
                     .isLessThanOrEqualTo(width);
-            assertThat(browser.number("document.styleSheets.length"))
+            assertThat(browser.evaluateNumber("document.styleSheets.length"))
                     .as("its own style is let in")
                     .isEqualTo(1);
-            assertThat(browser.complaints()).as("%s at %d", name, width).isEmpty();
+            assertThat(browser.errors()).as("%s at %d", name, width).isEmpty();
             assertThat(browser.requests()).containsExactly(page.toUri().toString());
-            browser.screenshot(PICTURES.resolve(name + "-" + width + ".png"));
+            browser.screenshot(SCREENSHOTS.resolve(name + "-" + width + ".png"));
         }
     }
 
-    private static String report(DrillReport.Outcome outcome, String words) throws Exception {
+    private static String renderReport(DrillReport.Outcome outcome, String words) throws Exception {
         Path from = Path.of("src/main/resources/io/stretchc/render");
         return HtmlDrill.render(
                 Drills.report(outcome, words),
@@ -99,7 +109,7 @@ final class HtmlBrowserIT {
                         Files.readString(from.resolve("drill.html.j2")), Files.readString(from.resolve("page.css"))));
     }
 
-    private static Path page(Path home, String name, String text) throws Exception {
+    private static Path writePage(Path home, String name, String text) throws Exception {
         return Files.writeString(home.resolve(name + ".html"), text, StandardCharsets.UTF_8);
     }
 }

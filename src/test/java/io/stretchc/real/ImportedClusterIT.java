@@ -35,15 +35,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A cluster that runs from files of its own: routes log in, streams are in the global account, a mapping changes their subjects,
- * and a callout that nobody answers decides on all users but two.
+ * Imports a cluster with hand-written configurations. It has route authorization, streams in the global account, a
+ * subject mapping, and an auth callout without a service, which only two users bypass.
  */
 @Tag("long")
 final class ImportedClusterIT {
     private static final List<String> SERVERS = List.of("ap_1", "eu_1", "eu_2", "us_1", "us_2");
-    private static final int CLIENTS = 20500;
-    private static final int ROUTES = 20520;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int FIRST_CLIENT_PORT = 20500;
+    private static final int FIRST_ROUTE_PORT = 20520;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final String ACCESS = """
             system_account: SYS
@@ -58,26 +58,35 @@ final class ImportedClusterIT {
             mappings { "old.*": "orders.{{wildcard(1)}}" }
             """;
 
-    /** Nothing that was acknowledged is lost while the servers go over to the compiled files, nor with a site after that. */
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.3"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void itGoesOverToTheCompiledFilesAndLosesASite(String version, @TempDir Path home) throws Exception {
+    void noMessageIsLostInTheSwitchToCompiledFilesOrALaterSiteLoss(String version, @TempDir Path home)
+            throws Exception {
         Map<String, String> environment = environment(home);
-        Path own = own(home);
+        Path originalConfigs = writeOriginalConfigs(home);
         Path topology = home.resolve("topology.yaml");
         Path secrets = home.resolve("secrets");
-        good(environment, "import", own, "--server-version", version, "-o", topology, "--secrets", secrets);
+        runOk(
+                environment,
+                "import",
+                originalConfigs,
+                "--server-version",
+                version,
+                "-o",
+                topology,
+                "--secrets",
+                secrets);
         Path out = home.resolve("out");
-        good(environment, "compile", topology, "--out", out);
+        runOk(environment, "compile", topology, "--out", out);
         Files.move(secrets, out.resolve("OLD/secrets"));
 
         var load = Executors.newSingleThreadScheduledExecutor();
-        try (var cluster = RealCluster.boot(Binaries.of(version), own, home, environment);
-                var view = SystemView.connect(login("admin"));
-                var client = Client.connect(login("app"))) {
+        try (var cluster = RealCluster.boot(Binaries.of(version), originalConfigs, home, environment);
+                var view = SystemView.connect(clientOptions("admin"));
+                var client = TestClient.connect(clientOptions("app"))) {
             cluster.awaitMetaGroup(view, SERVERS);
-            Streams.place(client, "orders", null);
+            TestStreams.createReplicated(client, "orders", null);
             var acked = new ConcurrentSkipListSet<String>();
             var count = new AtomicInteger();
             var publishing = load.scheduleWithFixedDelay(
@@ -90,31 +99,31 @@ final class ImportedClusterIT {
                 cluster.awaitMetaGroup(view, SERVERS);
             }
             awaitReplicas(cluster, client);
-            good(environment, "observe", topology, "-o", home.resolve("seen.json"));
-            good(environment, "status", topology);
-            assertThat(told(environment)).isEqualTo(sites(Files.readString(topology)));
-            assertThat(verified(environment, topology)).contains("holds   IV108");
+            runOk(environment, "observe", topology, "-o", home.resolve("seen.json"));
+            runOk(environment, "status", topology);
+            assertThat(importSitesFromServers(environment)).isEqualTo(sitesBlock(Files.readString(topology)));
+            assertThat(verify(environment, topology)).contains("holds   IV108");
             Path changed = home.resolve("changed.yaml");
             Files.writeString(
                     changed,
                     Files.readString(topology)
                             .replace("\ndefaults:\n", "\ndefaults:\n  limits: { max_payload: 2MB }\n"));
-            assertThat(verified(environment, changed)).contains("broken  IV108", "`max_payload`");
-            assertThat(without(environment, "drift", changed)).contains("max_payload");
-            assertThat(without(environment, "diff", home.resolve("seen.json"), changed))
+            assertThat(verify(environment, changed)).contains("broken  IV108", "`max_payload`");
+            assertThat(runWithoutAppPassword(environment, "drift", changed)).contains("max_payload");
+            assertThat(runWithoutAppPassword(environment, "diff", home.resolve("seen.json"), changed))
                     .contains("max_payload");
 
-            String lost = holders(client).containsAll(List.of("us_1", "us_2")) ? "eu" : "us";
+            String lost = findReplicaServers(client).containsAll(List.of("us_1", "us_2")) ? "eu" : "us";
             List.of(lost + "_1", lost + "_2").forEach(cluster::kill);
             Path plan = home.resolve("plan.yaml");
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> good(environment, "plan", "recover", "--lost", lost, topology, "-o", plan));
-            String id = Files.readString(plan).replaceAll("(?s).*\nid: \"sha256:(\\w+)\".*", "$1");
-            good(environment, "apply", plan, "--approve", id, "--attest-lost", lost, "--reason", "a test");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> runOk(environment, "plan", "recover", "--lost", lost, topology, "-o", plan));
+            String id = PlanFiles.readId(plan);
+            runOk(environment, "apply", plan, "--approve", id, "--attest-lost", lost, "--reason", "a test");
             awaitMembers(view, SERVERS.stream().filter(s -> !s.startsWith(lost)).toList());
             awaitReplicas(cluster, client);
             int before = acked.size();
-            await().atMost(PATIENCE).until(() -> acked.size() > before);
+            await().atMost(TIMEOUT).until(() -> acked.size() > before);
             assertThat(publishing.isDone()).isFalse();
             load.shutdown();
             assertThat(load.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
@@ -127,95 +136,99 @@ final class ImportedClusterIT {
         }
     }
 
-    /** The sites that {@code import} finds without any file, from what the servers report. */
-    private static String told(Map<String, String> environment) {
-        Stretchc ran = Stretchc.run(
+    /** Returns the sites that {@code import} derives from the running servers alone. */
+    private static String importSitesFromServers(Map<String, String> environment) {
+        CommandRun result = CommandRun.run(
                 environment,
                 "import",
-                "--server=nats://127.0.0.1:" + CLIENTS,
+                "--server=nats://127.0.0.1:" + FIRST_CLIENT_PORT,
                 "--user=admin",
                 "--password=admin-secret");
-        assertThat(ran.code()).as(ran.toString()).isEqualTo(3);
-        assertThat(ran.out()).contains("{ name: orders, account: \"$G\", replicas: 3, subjects: [");
-        assertThat(ran.err())
+        assertThat(result.code()).as(result.toString()).isEqualTo(3);
+        assertThat(result.out()).contains("{ name: orders, account: \"$G\", replicas: 3, subjects: [");
+        assertThat(result.err())
                 .contains(
                         "users with their permissions", "login of routes", "mean the same as what the servers report");
-        return sites(ran.out());
+        return sitesBlock(result.out());
     }
 
-    private static String verified(Map<String, String> environment, Path topology) {
-        return without(environment, "verify", topology);
+    private static String verify(Map<String, String> environment, Path topology) {
+        return runWithoutAppPassword(environment, "verify", topology);
     }
 
-    /** What a command says where the passwords of clients are not known. */
-    private static String without(Map<String, String> environment, Object... words) {
-        var own = new TreeMap<>(environment);
-        own.remove("APP_PASSWORD");
-        return Stretchc.run(own, Stream.of(words).map(Object::toString).toArray(String[]::new))
+    /** Runs a command without the password of the application user, and returns its output. */
+    private static String runWithoutAppPassword(Map<String, String> environment, Object... arguments) {
+        var reduced = new TreeMap<>(environment);
+        reduced.remove("APP_PASSWORD");
+        return CommandRun.run(
+                        reduced, Stream.of(arguments).map(Object::toString).toArray(String[]::new))
                 .out();
     }
 
-    private static String sites(String topology) {
+    private static String sitesBlock(String topology) {
         return topology.replaceAll("(?s).*\nsites:\n|\n[a-z].*", "");
     }
 
-    private static void publish(Client client, int number, Set<String> acked) {
+    private static void publish(TestClient client, int number, Set<String> acked) {
         try {
             client.connection().jetStream().publish("old." + number, new byte[0]);
             acked.add("orders." + number);
         } catch (IOException | JetStreamApiException | IllegalStateException e) {
-            // not acknowledged: an election, or a server that is gone
+            // Not acknowledged, because of an election or a lost server.
         }
     }
 
     private static void awaitMembers(SystemView view, List<String> members) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             List<JsonNode> leaders = view.metaLeaders();
             assertThat(leaders).hasSize(1);
-            assertThat(SystemView.members(leaders.get(0))).containsExactlyInAnyOrderElementsOf(members);
+            assertThat(SystemView.currentPeers(leaders.get(0))).containsExactlyInAnyOrderElementsOf(members);
         });
     }
 
     /**
-     * Waits until the stream has a leader and two followers that have everything. On 2.10.27 a server that starts on a
-     * busy machine can be in the meta group and stay silent in the group of a stream, until it is started again.
+     * Waits until the stream has a leader and two current followers. On 2.10.27, a server that starts on a busy machine
+     * can join the meta group but not respond in a stream's group until it is restarted.
      */
-    private static void awaitReplicas(RealCluster cluster, Client client) throws IOException, JetStreamApiException {
+    private static void awaitReplicas(RealCluster cluster, TestClient client)
+            throws IOException, JetStreamApiException {
         try {
             awaitReplicas(client, Duration.ofSeconds(40));
         } catch (ConditionTimeoutException e) {
-            group(client).getReplicas().stream()
+            streamGroup(client).getReplicas().stream()
                     .filter(r -> !r.isCurrent())
                     .map(Replica::getName)
                     .forEach(cluster::restart);
-            awaitReplicas(client, PATIENCE);
+            awaitReplicas(client, TIMEOUT);
         }
     }
 
-    private static void awaitReplicas(Client client, Duration patience) {
-        await().atMost(patience).ignoreExceptions().untilAsserted(() -> {
-            assertThat(group(client).getLeader()).isNotEmpty();
-            assertThat(group(client).getReplicas()).hasSize(2).allMatch(Replica::isCurrent);
+    private static void awaitReplicas(TestClient client, Duration timeout) {
+        await().atMost(timeout).ignoreExceptions().untilAsserted(() -> {
+            assertThat(streamGroup(client).getLeader()).isNotEmpty();
+            assertThat(streamGroup(client).getReplicas()).hasSize(2).allMatch(Replica::isCurrent);
         });
     }
 
-    private static ClusterInfo group(Client client) throws IOException, JetStreamApiException {
+    private static ClusterInfo streamGroup(TestClient client) throws IOException, JetStreamApiException {
         return Objects.requireNonNull(client.connection()
                 .jetStreamManagement()
                 .getStreamInfo("orders")
                 .getClusterInfo());
     }
 
-    /** The servers that have a copy of the stream. A majority of them survives the loss of a site that has one at most. */
-    private static Set<String> holders(Client client) throws IOException, JetStreamApiException {
-        ClusterInfo group = group(client);
+    /**
+     * Returns the servers with a replica of the stream. It keeps its quorum if the lost site has at most one of them.
+     */
+    private static Set<String> findReplicaServers(TestClient client) throws IOException, JetStreamApiException {
+        ClusterInfo group = streamGroup(client);
         var holders = new TreeSet<String>();
         holders.add(group.getLeader());
         group.getReplicas().forEach(r -> holders.add(r.getName()));
         return holders;
     }
 
-    private static Path own(Path home) throws IOException {
+    private static Path writeOriginalConfigs(Path home) throws IOException {
         Path servers = Files.createDirectories(home.resolve("own/servers"));
         Files.writeString(home.resolve("own/access.conf"), ACCESS);
         for (int i = 0; i < SERVERS.size(); i++) {
@@ -233,18 +246,22 @@ final class ImportedClusterIT {
                     }
                     include ../access.conf
                     """.formatted(
-                            name, CLIENTS + i, name.substring(0, 2), name, ROUTES + i, routes("nats-route")));
+                            name,
+                            FIRST_CLIENT_PORT + i,
+                            name.substring(0, 2),
+                            name,
+                            FIRST_ROUTE_PORT + i,
+                            routes("nats-route")));
         }
         return home.resolve("own");
     }
 
     private static String routes(String scheme) {
-        return IntStream.range(ROUTES, ROUTES + SERVERS.size())
+        return IntStream.range(FIRST_ROUTE_PORT, FIRST_ROUTE_PORT + SERVERS.size())
                 .mapToObj(port -> scheme + "://route:hidden@127.0.0.1:" + port)
                 .collect(Collectors.joining(", "));
     }
 
-    /** The variables that the servers have. */
     private static Map<String, String> environment(Path home) {
         var environment = new TreeMap<>(System.getenv());
         environment.put("ADMIN_PASSWORD", "admin-secret");
@@ -253,16 +270,16 @@ final class ImportedClusterIT {
         return environment;
     }
 
-    private static Options login(String user) {
-        String[] urls = IntStream.range(CLIENTS, CLIENTS + SERVERS.size())
+    private static Options clientOptions(String user) {
+        String[] urls = IntStream.range(FIRST_CLIENT_PORT, FIRST_CLIENT_PORT + SERVERS.size())
                 .mapToObj(port -> "nats://127.0.0.1:" + port)
                 .toArray(String[]::new);
-        return RealCluster.client(urls).userInfo(user, user + "-secret").build();
+        return RealCluster.clientOptions(urls).userInfo(user, user + "-secret").build();
     }
 
-    private static void good(Map<String, String> environment, Object... words) {
-        Stretchc ran =
-                Stretchc.run(environment, Stream.of(words).map(Object::toString).toArray(String[]::new));
-        assertThat(ran.code()).as(ran.toString()).isZero();
+    private static void runOk(Map<String, String> environment, Object... arguments) {
+        CommandRun result = CommandRun.run(
+                environment, Stream.of(arguments).map(Object::toString).toArray(String[]::new));
+        assertThat(result.code()).as(result.toString()).isZero();
     }
 }

@@ -18,48 +18,52 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A site is lost while a stream moves to it. Such a stream takes no other placement (400/10124 on 2.10.27, 2.12.15, 2.14.10
- * and 2.15.3), and its move never ends, so the recovery must take it back. With stand-ins, a consumer sometimes loses its
- * position (2.12.15). After a rescue, a stream whose move had just begun kept a dead member unless it was moved back (2.15.1).
+ * A site is lost while a stream moves to it. The stream accepts no other placement (400/10124 on 2.10.27, 2.12.15,
+ * 2.14.10 and 2.15.3) and its move never ends, so the recovery must cancel it. With stand-ins, a consumer sometimes
+ * loses its position (2.12.15). After a rescue, a stream whose move had just begun keeps a dead peer unless it is moved
+ * back (2.15.1).
  */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
 final class InterruptedMoveIT {
     private static final int PORTS = 23_300;
 
-    /** The stand-ins take the places of the lost servers, so that the move may even end on them. */
+    /** The stand-ins replace the lost servers, so the move may even finish on them. */
     @Test
-    void aStreamThatMovedToTheLostSiteComesBack(@TempDir Path home) throws Exception {
-        recovers("2.12.15", List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3"), home);
+    void aStreamMovingToTheLostSiteIsRecoveredWithStandIns(@TempDir Path home) throws Exception {
+        assertRecoversDuringAMove("2.12.15", List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3"), home);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1", "2.15.3"})
-    void theSameWithAnArbiterOrARescue(String version, @TempDir Path home) throws Exception {
-        recovers(version, List.of("emea_1", "emea_2", "emea_3"), home);
+    void aStreamMovingToTheLostSiteIsRecoveredWithAnArbiterOrARescue(String version, @TempDir Path home)
+            throws Exception {
+        assertRecoversDuringAMove(version, List.of("emea_1", "emea_2", "emea_3"), home);
     }
 
-    /** Its members then count former ones again, and would never elect a leader. */
+    /**
+     * After the restart, the consumer's peers count their former peers again, and cannot elect a leader without help.
+     */
     @Test
-    void aConsumerIsLedAgainAfterAllItsMembersWereKilledSoonAfterItHadMoved(@TempDir Path home) throws Exception {
-        try (var lab = LostSites.up(home, PORTS, "2.12.15", t -> t.replace("placement: ha1 }", "placement: us }"))) {
-            var login = LabEnv.parse(
-                    lab.good("lab", "env", lab.topology(), "--account", "acc1").out());
-            try (var client = Client.connect(login.options())) {
+    void aConsumerWhosePeersWereKilledRightAfterAMoveGetsALeaderAgain(@TempDir Path home) throws Exception {
+        try (var lab = SiteLossLab.up(home, PORTS, "2.12.15", t -> t.replace("placement: ha1 }", "placement: us }"))) {
+            var account = LabEnv.parse(
+                    lab.runOk("lab", "env", lab.topology(), "--account", "acc1").out());
+            try (var client = TestClient.connect(account.options())) {
                 var streams = client.connection().jetStreamManagement();
                 streams.addOrUpdateConsumer(
                         "foo", ConsumerConfiguration.builder().durable("reader").build());
                 for (String site : List.of("emea", "us")) {
                     move(client, site.equals("us") ? "dc:1" : "dc:2");
-                    await().until(() -> lab.replicas().size() == 3
-                            && lab.replicas().stream().allMatch(m -> m.startsWith(site)));
+                    await().until(() -> lab.streamPeers().size() == 3
+                            && lab.streamPeers().stream().allMatch(m -> m.startsWith(site)));
                 }
-                lab.good("lab", "kill", "us");
-                lab.good("lab", "start", "us");
+                lab.runOk("lab", "kill", "us");
+                lab.runOk("lab", "start", "us");
 
                 String plan = home.resolve("due.yaml").toString();
-                lab.good("plan", lab.topology(), "-o", plan);
-                lab.good("apply", plan, "--yes");
+                lab.runOk("plan", lab.topology(), "-o", plan);
+                lab.runOk("apply", plan, "--yes");
 
                 assertThat(streams.getConsumerInfo("foo", "reader").getNumPending())
                         .isEqualTo(lab.messages());
@@ -67,27 +71,27 @@ final class InterruptedMoveIT {
         }
     }
 
-    private static void recovers(String version, List<String> members, Path home) throws IOException {
-        try (var lab = LostSites.up(home, PORTS, version, t -> t.replace("placement: ha1 }", "placement: emea }"))) {
-            var login = LabEnv.parse(
-                    lab.good("lab", "env", lab.topology(), "--account", "acc1").out());
-            try (var client = Client.connect(login.options())) {
-                lab.good("lab", "kill", "us_1", "us_2");
+    private static void assertRecoversDuringAMove(String version, List<String> members, Path home) throws IOException {
+        try (var lab = SiteLossLab.up(home, PORTS, version, t -> t.replace("placement: ha1 }", "placement: emea }"))) {
+            var account = LabEnv.parse(
+                    lab.runOk("lab", "env", lab.topology(), "--account", "acc1").out());
+            try (var client = TestClient.connect(account.options())) {
+                lab.runOk("lab", "kill", "us_1", "us_2");
                 move(client, "dc:1");
             }
-            lab.lose();
+            lab.loseSiteAndPlan();
 
-            Stretchc applied = lab.apply();
+            CommandRun applied = lab.apply();
 
             assertThat(applied.code()).as(applied.toString()).isZero();
-            assertThat(lab.members()).containsExactlyElementsOf(members);
+            assertThat(lab.metaPeers()).containsExactlyElementsOf(members);
             assertThat(lab.lastSequences()).containsExactly(lab.messages(), lab.messages(), lab.messages());
             assertThat(lab.audit().out()).startsWith("0 acknowledged messages are lost");
         }
     }
 
     /** Moves the stream as soon as the meta group has a leader. */
-    private static void move(Client client, String tag) {
+    private static void move(TestClient client, String tag) {
         await().ignoreExceptions().until(() -> {
             var streams = client.connection().jetStreamManagement();
             var placement = Placement.builder().tags(tag).build();

@@ -15,7 +15,7 @@ final class JobShell {
     private final Path home;
     private final Map<String, String> environment = new TreeMap<>();
 
-    /** How a script ended, and what it printed. */
+    /** The exit code and output of a script. */
     record Result(int code, String log) {}
 
     JobShell(Path home) throws IOException {

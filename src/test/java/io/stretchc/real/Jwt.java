@@ -12,7 +12,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** JWTs of operators, accounts and users, as {@code nsc} would make them. */
+/** Creates JWTs of operators, accounts and users, as {@code nsc} does. */
 final class Jwt {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Map<String, Object> NO_LIMITS = Map.ofEntries(
@@ -50,15 +50,15 @@ final class Jwt {
     private Jwt() {}
 
     static String operator(NKey operator, NKey systemAccount) throws IOException, GeneralSecurityException {
-        return sign(operator, operator, "OP", Map.of("type", "operator", "system_account", key(systemAccount)));
+        return sign(operator, operator, "OP", Map.of("type", "operator", "system_account", publicKey(systemAccount)));
     }
 
-    static String account(NKey operator, NKey account, boolean system) throws IOException, GeneralSecurityException {
-        return sign(
-                operator,
-                account,
-                system ? "SYS" : "EDGE",
-                Map.of("type", "account", "limits", system ? SYSTEM_LIMITS : NO_LIMITS));
+    static String systemAccount(NKey operator, NKey account) throws IOException, GeneralSecurityException {
+        return sign(operator, account, "SYS", Map.of("type", "account", "limits", SYSTEM_LIMITS));
+    }
+
+    static String account(NKey operator, NKey account) throws IOException, GeneralSecurityException {
+        return sign(operator, account, "EDGE", Map.of("type", "account", "limits", NO_LIMITS));
     }
 
     static String user(NKey account, NKey user) throws IOException, GeneralSecurityException {
@@ -70,7 +70,7 @@ final class Jwt {
     }
 
     /** Writes the credentials of a new user. */
-    static Path credentials(Path file, NKey account) throws IOException, GeneralSecurityException {
+    static Path writeCredentials(Path file, NKey account) throws IOException, GeneralSecurityException {
         NKey user = NKey.createUser(null);
         return Files.writeString(file, """
                 -----BEGIN NATS USER JWT-----
@@ -83,7 +83,7 @@ final class Jwt {
                 """.formatted(user(account, user), new String(user.getSeed())));
     }
 
-    static String key(NKey key) throws IOException, GeneralSecurityException {
+    static String publicKey(NKey key) throws IOException, GeneralSecurityException {
         return new String(key.getPublicKey());
     }
 
@@ -94,9 +94,9 @@ final class Jwt {
         Map<String, Object> claims = new LinkedHashMap<>();
         claims.put("jti", name);
         claims.put("iat", 1_700_000_000);
-        claims.put("iss", key(issuer));
+        claims.put("iss", publicKey(issuer));
         claims.put("name", name);
-        claims.put("sub", key(subject));
+        claims.put("sub", publicKey(subject));
         claims.put("nats", all);
         String text = encode("{\"typ\":\"JWT\",\"alg\":\"ed25519-nkey\"}") + "." + encode(json(claims));
         byte[] signature = issuer.sign(text.getBytes(StandardCharsets.UTF_8));

@@ -37,12 +37,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs topologies that use the keys of the language, and reads the values back from the servers, on each minor release.
- * What they say is a page of the handbook; {@code -Dgolden=write} writes it.
+ * Runs topologies that use the keys of the topology language on each minor version, and reads the values back from the
+ * servers. The result is a page of the manual, which {@code -Dgolden=write} rewrites.
  */
 @Tag("long")
 final class KeysOnServersIT {
-    private static final List<String> RELEASES =
+    private static final List<String> VERSIONS =
             List.of("2.9.25", "2.10.27", "2.11.17", "2.12.15", "2.14.10", "2.15.3");
 
     private static final Map<String, String> MONITORING = Map.of(
@@ -70,13 +70,13 @@ final class KeysOnServersIT {
 
     private static final String ABSENT = "not reported";
 
-    private static final Pattern SINCE = Pattern.compile("(?m)^.* # (2\\.[0-9.]+)\n");
+    private static final Pattern VERSIONED_LINE = Pattern.compile("(?m)^.* # (2\\.[0-9.]+)\n");
 
-    /** A key of the language, where its value is read, and the place of the value in the answer. */
+    /** A topology key, the endpoint that reports its value, and the JSON pointer to the value in the response. */
     private record Probe(String key, String place, String pointer) {}
 
     @Test
-    void serversHaveWhatTheTopologySays(@TempDir Path home) throws Exception {
+    void serversReportTheValuesThatTheTopologyDeclares(@TempDir Path home) throws Exception {
         List<Probe> probes = Topologies.resource("keys/read.txt")
                 .lines()
                 .filter(l -> !l.startsWith("#"))
@@ -84,12 +84,12 @@ final class KeysOnServersIT {
                 .map(l -> new Probe(l[0], l[1], l[2]))
                 .toList();
         var values = new LinkedHashMap<Probe, Map<String, List<String>>>();
-        for (String release : RELEASES) {
-            try (var asked = new Asked(release, Files.createDirectory(home.resolve(release)))) {
+        for (String version : VERSIONS) {
+            try (var running = new RunningClusters(version, Files.createDirectory(home.resolve(version)))) {
                 for (Probe probe : probes) {
                     values.computeIfAbsent(probe, p -> new LinkedHashMap<>())
-                            .computeIfAbsent(asked.value(probe), v -> new ArrayList<>())
-                            .add(release);
+                            .computeIfAbsent(running.readValue(probe), v -> new ArrayList<>())
+                            .add(version);
                 }
             }
         }
@@ -107,148 +107,165 @@ final class KeysOnServersIT {
 
                 | key | where to read it | value | releases |
                 |---|---|---|---|
-                """.formatted(String.join(", ", RELEASES)));
-        values.forEach((probe, said) -> said.forEach((value, releases) -> page.append("| %s | `%s` | `%s` | %s |%n"
-                .formatted(probe.key, (probe.place + " " + probe.pointer).strip(), value, releases(releases)))));
+                """.formatted(String.join(", ", VERSIONS)));
+        values.forEach((probe, versionsByValue) ->
+                versionsByValue.forEach((value, versions) -> page.append("| %s | `%s` | `%s` | %s |%n"
+                        .formatted(
+                                probe.key,
+                                (probe.place + " " + probe.pointer).strip(),
+                                value,
+                                describeVersions(versions)))));
         new GoldenFile(Path.of("src/docs/reference/keys-on-servers.md")).mustHold(page.toString());
     }
 
-    private static String releases(List<String> some) {
-        int from = RELEASES.indexOf(some.get(0));
-        boolean later = from > 0 && RELEASES.subList(from, RELEASES.size()).equals(some);
-        return some.equals(RELEASES) ? "all" : later ? some.get(0) + " and later" : String.join(", ", some);
+    private static String describeVersions(List<String> versions) {
+        int from = VERSIONS.indexOf(versions.get(0));
+        if (versions.equals(VERSIONS)) {
+            return "all";
+        }
+        boolean reachesNewest = VERSIONS.subList(from, VERSIONS.size()).equals(versions);
+        return reachesNewest ? versions.get(0) + " and later" : String.join(", ", versions);
     }
 
-    /** The clusters on one release. */
-    private static final class Asked implements AutoCloseable {
+    /** All test clusters, running one version. */
+    private static final class RunningClusters implements AutoCloseable {
         private final Path home;
         private final Certificates certificates;
-        private final boolean first;
+        private final boolean supportsTlsFirst;
         private final HttpClient http;
         private final List<RealCluster> clusters = new ArrayList<>();
 
-        Asked(String release, Path home) throws Exception {
+        RunningClusters(String version, Path home) throws Exception {
             this.home = home;
-            this.first = !release.startsWith("2.9.");
-            this.certificates = Certificates.in(home.resolve("tls"));
+            this.supportsTlsFirst = !version.startsWith("2.9.");
+            this.certificates = Certificates.createAuthority(home.resolve("tls"));
             for (String name : List.of("a_1", "b_1", "e_1", "o_1")) {
                 certificates.issue(name);
             }
-            this.http = HttpClient.newBuilder().sslContext(certificates.trust()).build();
+            this.http = HttpClient.newBuilder()
+                    .sslContext(certificates.trustingContext())
+                    .build();
             NKey system = NKey.createAccount(null);
             NKey shop = NKey.createAccount(null);
             Path out = home.resolve("out");
             for (String name : List.of("hub", "other", "operated", "token")) {
-                String text = SINCE.matcher(Topologies.resource("keys/" + name + ".yaml"))
-                        .replaceAll(line -> has(release, line) ? "$0" : "");
-                Compiled.text(
+                String text = VERSIONED_LINE
+                        .matcher(Topologies.resource("keys/" + name + ".yaml"))
+                        .replaceAll(line -> appliesTo(version, line) ? "$0" : "");
+                CompiledTopologies.compileText(
                         name + ".yaml",
-                        text.replace("VERSION", release)
-                                .replace("PIN_A", certificates.pin("a_1"))
-                                .replace("PIN_B", certificates.pin("b_1"))
-                                .replace("SYSTEM", Jwt.key(system)),
+                        text.replace("VERSION", version)
+                                .replace("PIN_A", certificates.fingerprint("a_1"))
+                                .replace("PIN_B", certificates.fingerprint("b_1"))
+                                .replace("SYSTEM", Jwt.publicKey(system)),
                         home);
             }
-            Files.writeString(out.resolve("OPERATED/operator.conf"), Production.operator(system, shop));
-            Jwt.credentials(home.resolve("leaf.creds"), shop);
-            assertThat(ConfigurationIT.refused(Binaries.of(release), out, home, ENVIRONMENT))
+            Files.writeString(out.resolve("OPERATED/operator.conf"), ProductionFixture.operatorConfig(system, shop));
+            Jwt.writeCredentials(home.resolve("leaf.creds"), shop);
+            assertThat(ConfigurationIT.findRejections(Binaries.of(version), out, home, ENVIRONMENT))
                     .isEmpty();
             for (String cluster : List.of("HUB", "OTHER", "OPERATED", "TOKEN", "HUB/leafs/EDGE")) {
-                clusters.add(RealCluster.boot(Binaries.of(release), out.resolve(cluster), home, ENVIRONMENT));
+                clusters.add(RealCluster.boot(Binaries.of(version), out.resolve(cluster), home, ENVIRONMENT));
             }
-            ready("login token@21251 $JS.API.INFO", "/limits");
-            buckets(Topologies.resource("keys/token.yaml").replace("VERSION", release));
-            ready("p_1 leafz", "/leafs/0");
-            ready("a_1 leafz", "/leafs/0");
-            ready("a_1 routez", "/routes/0");
-            ready("a_1 gatewayz", "/outbound_gateways/OTHER/connection");
-            ready("login app@21201 $JS.API.INFO", "/limits");
+            awaitReported("login token@21251 $JS.API.INFO", "/limits");
+            createBuckets(Topologies.resource("keys/token.yaml").replace("VERSION", version));
+            awaitReported("p_1 leafz", "/leafs/0");
+            awaitReported("a_1 leafz", "/leafs/0");
+            awaitReported("a_1 routez", "/routes/0");
+            awaitReported("a_1 gatewayz", "/outbound_gateways/OTHER/connection");
+            awaitReported("login app@21201 $JS.API.INFO", "/limits");
         }
 
-        private static boolean has(String release, MatchResult line) {
-            return ServerVersion.parse(release)
+        private static boolean appliesTo(String version, MatchResult line) {
+            return ServerVersion.parse(version)
                             .orElseThrow()
                             .compareTo(ServerVersion.parse(line.group(1)).orElseThrow())
                     >= 0;
         }
 
-        private void ready(String place, String pointer) {
-            await(place).until(() -> value(new Probe("", place, pointer)).startsWith("{"));
+        private void awaitReported(String place, String pointer) {
+            await(place).until(() -> readValue(new Probe("", place, pointer)).startsWith("{"));
         }
 
-        /** Makes the declared buckets, as {@code plan converge} does. */
-        private void buckets(String topology) throws Exception {
+        /** Creates the declared buckets, as {@code plan converge} does. */
+        private void createBuckets(String topology) throws Exception {
             for (StreamSpec stream : Topologies.resolve(topology).source().streams()) {
-                login(
+                requestAs(
                         "token@21251",
                         "$JS.API.STREAM.CREATE." + stream.name().text(),
                         StreamRequest.of(stream, List.of()));
             }
         }
 
-        /** The value. At times, another server answers before the one that knows the user (2.10.27). */
-        String value(Probe probe) throws Exception {
-            String value = first(probe);
+        /**
+         * Reads a value. Repeats a request as a user, because a server that does not know the user can respond first
+         * (2.10.27).
+         */
+        String readValue(Probe probe) throws Exception {
+            String value = readValueOnce(probe);
             for (int i = 0; i < 5 && value.equals(ABSENT) && probe.place.startsWith("login"); i++) {
-                value = first(probe);
+                value = readValueOnce(probe);
             }
             return value;
         }
 
-        private String first(Probe probe) throws Exception {
+        private String readValueOnce(Probe probe) throws Exception {
             String[] words = probe.place.split(" ", -1);
-            String answer = switch (words[0]) {
+            String response = switch (words[0]) {
                 case "file" -> Files.exists(home.resolve(words[1])) ? "written" : "missing";
-                case "info" -> info(Integer.parseInt(words[1]));
-                case "login" -> login(words[1], words[2], "");
+                case "info" -> readGreeting(Integer.parseInt(words[1]));
+                case "login" -> requestAs(words[1], words[2], "");
                 default -> get(words.length == 1 ? words[0] : MONITORING.get(words[0]) + words[1]);
             };
-            if (!answer.startsWith("{")) {
-                return answer;
+            if (!response.startsWith("{")) {
+                return response;
             }
-            JsonNode value = SystemView.json(answer).at(probe.pointer);
-            return value.isMissingNode() ? ABSENT : value.isValueNode() ? value.asText() : value.toString();
+            JsonNode value = SystemView.parseJson(response).at(probe.pointer);
+            if (value.isMissingNode()) {
+                return ABSENT;
+            }
+            return value.isValueNode() ? value.asText() : value.toString();
         }
 
         private String get(String url) throws IOException, InterruptedException {
-            HttpResponse<String> answer =
+            HttpResponse<String> response =
                     http.send(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString());
-            return answer.body().startsWith("{") ? answer.body() : "HTTP " + answer.statusCode();
+            return response.body().startsWith("{") ? response.body() : "HTTP " + response.statusCode();
         }
 
-        /** What a listener says of itself before a login. */
-        private static String info(int port) throws IOException {
+        /** Returns the INFO that a listener sends before authentication. */
+        private static String readGreeting(int port) throws IOException {
             try (var socket = new Socket(InetAddress.getLoopbackAddress(), port);
                     var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))) {
                 return in.readLine().replaceFirst("^INFO ", "");
             }
         }
 
-        private String login(String place, String subject, String request) throws Exception {
+        private String requestAs(String place, String subject, String request) throws Exception {
             String user = place.substring(0, place.indexOf('@'));
             String port = place.substring(place.indexOf('@') + 1);
-            var options = RealCluster.client("nats://127.0.0.1:" + port)
+            var options = RealCluster.clientOptions("nats://127.0.0.1:" + port)
                     .maxReconnects(0)
                     .ignoreDiscoveredServers()
                     .errorListener(new ErrorListener() {});
             switch (user) {
                 case "token" -> options.token("stretch".toCharArray());
                 case "map", "old" -> {
-                    options.sslContext(certificates.identity("a_1", user.equals("old") ? "TLSv1.2" : "TLS"));
-                    if (first) {
+                    options.sslContext(certificates.clientContext("a_1", user.equals("old") ? "TLSv1.2" : "TLS"));
+                    if (supportsTlsFirst) {
                         options.tlsFirst();
                     }
                 }
                 default -> {
-                    options.sslContext(certificates.identity("a_1", "TLSv1.2"));
+                    options.sslContext(certificates.clientContext("a_1", "TLSv1.2"));
                     if (!user.isEmpty()) {
                         options.userInfo(user, "stretch");
                     }
                 }
             }
-            try (var client = new Client(Nats.connect(options.build()))) {
-                Message answer = client.connection().request(subject, request.getBytes(UTF_8), Duration.ofSeconds(2));
-                return answer == null ? "logged in" : new String(answer.getData(), UTF_8);
+            try (var client = new TestClient(Nats.connect(options.build()))) {
+                Message response = client.connection().request(subject, request.getBytes(UTF_8), Duration.ofSeconds(2));
+                return response == null ? "logged in" : new String(response.getData(), UTF_8);
             } catch (IOException e) {
                 return "refused";
             }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code apply} killed with SIGKILL after each result and in the middle of each call of one recovery. */
+/** Kills {@code apply} with SIGKILL during each call and after each completed step of one recovery. */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
 final class KilledApplyIT {
@@ -27,61 +27,68 @@ final class KilledApplyIT {
 
     @ParameterizedTest
     @CsvSource("2.10.27, 'emea_1,emea_2,emea_3'")
-    void comesToTheSameEndHoweverOftenItIsKilled(String version, String members, @TempDir Path home) throws Exception {
-        killed(version, members, home);
+    void aRecoveryFinishesAlthoughApplyIsKilledAtEveryStep(String version, String members, @TempDir Path home)
+            throws Exception {
+        recoverWithKills(version, members, home);
     }
 
     @ParameterizedTest
     @CsvSource({"2.12.15, 'emea_1,emea_2,emea_3,us_1,us_2,us_3'", "2.15.1, 'emea_1,emea_2,emea_3'"})
-    void soItDoesOnLaterReleases(String version, String members, @TempDir Path home) throws Exception {
-        killed(version, members, home);
+    void aRecoveryFinishesAlthoughApplyIsKilledAtEveryStepOnNewerVersions(
+            String version, String members, @TempDir Path home) throws Exception {
+        recoverWithKills(version, members, home);
     }
 
-    private static void killed(String version, String members, Path home) throws Exception {
-        try (var lab = LostSites.up(home, PORTS, version)) {
-            lab.lose();
-            var met = new HashSet<String>();
+    private static void recoverWithKills(String version, String members, Path home) throws Exception {
+        try (var lab = SiteLossLab.up(home, PORTS, version)) {
+            lab.loseSiteAndPlan();
+            var reached = new HashSet<String>();
             int kills = 0;
             while (true) {
-                Process apply = lab.start();
-                if (!killedAtSomethingNew(apply, lab, met)) {
+                Process apply = lab.startApply();
+                if (!tryKillAtNextMilestone(apply, lab, reached)) {
                     assertThat(apply.exitValue())
-                            .as(Files.readString(lab.said()))
+                            .as(Files.readString(lab.applyOutput()))
                             .isZero();
                     break;
                 }
                 kills++;
             }
-            int steps = lab.entries().get(0).path("steps").asInt();
-            assertThat(new HashSet<>(lab.events("done"))).hasSize(steps);
+            int steps = lab.journalEntries().get(0).path("steps").asInt();
+            assertThat(new HashSet<>(lab.journalEvents("done"))).hasSize(steps);
             assertThat(kills).as("kills").isGreaterThanOrEqualTo(steps);
-            assertThat(lab.events("run").size())
+            assertThat(lab.journalEvents("run").size())
                     .as("runs")
-                    .isBetween(kills, kills + 1); // a kill after the end leaves nothing to do
+                    .isBetween(kills, kills + 1); // After a kill at the very end, no further run is journaled.
             lab.assertRecovered(List.of(members.split(",", -1)));
         }
     }
 
-    /** Kills it as soon as a result or a call stands in the journal that no run before it came to; false if it ends first. */
-    private static boolean killedAtSomethingNew(Process apply, LostSites lab, Set<String> met) throws Exception {
+    /**
+     * Kills {@code apply} as soon as it journals a call or a completed step that no earlier run reached.
+     *
+     * @return false if it exited first
+     */
+    private static boolean tryKillAtNextMilestone(Process apply, SiteLossLab lab, Set<String> reached)
+            throws Exception {
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
-                .until(() -> !apply.isAlive() || marks(lab).stream().anyMatch(m -> !met.contains(m)));
+                .until(() -> !apply.isAlive() || readMilestones(lab).stream().anyMatch(m -> !reached.contains(m)));
         boolean killed = apply.isAlive();
         apply.destroyForcibly();
         assertThat(apply.waitFor(3, TimeUnit.MINUTES)).isTrue();
-        met.addAll(marks(lab));
+        reached.addAll(readMilestones(lab));
         return killed;
     }
 
-    private static Set<String> marks(LostSites lab) throws IOException {
-        var marks = new HashSet<String>();
-        for (JsonNode e : lab.entries()) {
-            String event = e.path("event").asText();
+    private static Set<String> readMilestones(SiteLossLab lab) throws IOException {
+        var milestones = new HashSet<String>();
+        for (JsonNode entry : lab.journalEntries()) {
+            String event = entry.path("event").asText();
             if (event.equals("done") || event.equals("call")) {
-                marks.add(event + " " + e.path("step").asText());
+                milestones.add(event + " " + entry.path("step").asText());
             }
         }
-        return marks;
+        return milestones;
     }
 }

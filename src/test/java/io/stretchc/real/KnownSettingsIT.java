@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each setting of the table is one that a server knows exactly where the table says so. */
+/** {@link KnownSettings} lists a setting for a version exactly if that nats-server knows it. */
 @Tag("long")
 final class KnownSettingsIT {
     private static final Map<String, String> BLOCKS = Map.ofEntries(
@@ -34,30 +34,31 @@ final class KnownSettingsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.14.11", "2.15.1", "2.15.3", "2.15.4"})
-    void theTableSaysWhatTheServerSays(String release, @TempDir Path home) throws Exception {
-        ServerVersion version = ServerVersion.parse(release).orElseThrow();
+    void theTableListsExactlyTheSettingsThatTheServerKnows(String versionText, @TempDir Path home) throws Exception {
+        ServerVersion version = ServerVersion.parse(versionText).orElseThrow();
         var known = new TreeSet<String>();
-        var told = new TreeSet<String>();
+        var listed = new TreeSet<String>();
         for (String block : BLOCKS.keySet()) {
             for (String name : KnownSettings.names(block, KnownReleases.newest())) {
                 if (KnownSettings.has(block, name, version)) {
-                    told.add(block + "." + name);
+                    listed.add(block + "." + name);
                 }
-                String answer =
-                        check(release, home, BLOCKS.getOrDefault(block, "%s").formatted(name + ": 5\n"));
-                if (!answer.replace("[", "").contains("unknown field \"" + name + "\"")) {
+                String output = testConfig(
+                        versionText, home, BLOCKS.getOrDefault(block, "%s").formatted(name + ": 5\n"));
+                if (!output.replace("[", "").contains("unknown field \"" + name + "\"")) {
                     known.add(block + "." + name);
                 }
             }
         }
 
-        assertThat(told).hasSizeGreaterThan(180).isEqualTo(known);
+        assertThat(listed).hasSizeGreaterThan(180).isEqualTo(known);
     }
 
-    private static String check(String release, Path home, String text) throws IOException, InterruptedException {
+    private static String testConfig(String versionText, Path home, String text)
+            throws IOException, InterruptedException {
         Path file = Files.writeString(home.resolve("one.conf"), text);
         Path out = home.resolve("out.txt");
-        Process process = new ProcessBuilder(Binaries.of(release).toString(), "-t", "-c", file.toString())
+        Process process = new ProcessBuilder(Binaries.of(versionText).toString(), "-t", "-c", file.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile())
                 .start();

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The way into an account of a lab, as {@code lab env} prints it. */
+/** The URLs and credentials for an account of a lab, as {@code lab env} prints them. */
 record LabEnv(String urls, String user, String password) {
     private static final Pattern EXPORT = Pattern.compile("export (\\w+)='([^']*)'");
 
@@ -28,7 +28,7 @@ record LabEnv(String urls, String user, String password) {
                 .build();
     }
 
-    /** A context file of the {@code nats} CLI. */
+    /** Returns the content of a context file for the {@code nats} CLI. */
     String context() {
         return """
                 { "url": "%s", "user": "%s", "password": "%s" }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,66 +21,62 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A topology as local servers: up, hurt, seen, down, and nothing left of it. */
+/** The {@code lab} commands: starting a topology as local servers, injecting faults, and cleaning up. */
 final class LabIT {
     private static final String STRETCH = "topologies/stretch.yaml";
-    private static final int FIRST = 19_000;
+    private static final int FIRST_PORT = 19_000;
 
     @TempDir
     private Path home = Path.of("");
 
-    private Stretchc lab(String... words) {
-        return stretchc(Stream.concat(Stream.of("lab"), Stream.of(words)).toArray(String[]::new));
+    private CommandRun lab(String... arguments) {
+        return stretchc(Stream.concat(Stream.of("lab"), Stream.of(arguments)).toArray(String[]::new));
     }
 
-    private Stretchc stretchc(String... words) {
+    private CommandRun stretchc(String... arguments) {
         Map<String, String> environment = new TreeMap<>(System.getenv());
         environment.put("STRETCHC_STATE", home.toString());
-        return Stretchc.run(environment, words);
+        return CommandRun.run(environment, arguments);
     }
 
-    private Stretchc up(String... more) {
-        return lab(Stream.concat(Stream.of("up", STRETCH, "--ports", Integer.toString(FIRST)), Stream.of(more))
+    private CommandRun up(String... more) {
+        return lab(Stream.concat(Stream.of("up", STRETCH, "--ports", Integer.toString(FIRST_PORT)), Stream.of(more))
                 .toArray(String[]::new));
     }
 
-    /** Whatever a test leaves, this ends; only what has a configuration below the test's own directory. */
     @AfterEach
-    void down() {
+    void killServers() {
         processes().forEach(ProcessHandle::destroyForcibly);
     }
 
     private List<ProcessHandle> processes() {
-        return ProcessHandle.allProcesses()
-                .filter(p ->
-                        p.info().arguments().stream().flatMap(Stream::of).anyMatch(a -> a.startsWith(home.toString())))
-                .toList();
+        return TestProcesses.findUnder(home);
     }
 
     @ParameterizedTest
     @CsvSource("2.15.1")
-    void aTopologyRunsIsHurtIsSeenAndEndsWithoutATrace(String version) throws Exception {
-        Stretchc up = up("--server-version", version);
+    void aLabStartsLosesASiteRestartsItAndShutsDownCleanly(String version) throws Exception {
+        CommandRun up = up("--server-version", version);
         assertThat(up.code()).as(up.err()).isZero();
         assertThat(up.err()).contains("ready, in ");
         assertThat(up.out()).contains("us_3    server  us    " + version);
         assertThat(processes()).hasSize(6);
-        // a new leader may step down once more in its first seconds
+        // A new leader may step down once more in its first seconds.
         await().untilAsserted(() -> assertThat(stretchc("observe", STRETCH).err())
                 .contains("6 servers, meta leader", "of 6 members, 1 stream (1 with a leader), 0 gaps"));
 
         assertThat(stretchc("drift", STRETCH).err().contains("This command assumes " + version))
-                .isEqualTo(!version.equals("2.10.27")); // which the topology declares
+                .isEqualTo(!version.equals("2.10.27")); // The version that the topology declares.
 
         assertThat(lab("kill", "us").out()).isEqualTo("killed: us_1, us_2, us_3\n");
         assertThat(processes()).hasSize(3);
         assertThat(stretchc("observe", STRETCH).err()).contains("did not answer: `us_1`, `us_2`, `us_3`");
         assertThat(lab("kill", "us").out()).isEqualTo("none of them was running\n");
 
-        Stretchc start = lab("start", "us");
+        CommandRun start = lab("start", "us");
         assertThat(start.code()).as(start.err()).isZero();
         assertThat(start.out()).isEqualTo("started: us_1, us_2, us_3\n");
-        // a leader that lost its followers for a moment may step down though they are back
+        // A leader that briefly lost its followers may step down although they are back.
         await().untilAsserted(() ->
                 assertThat(stretchc("observe", STRETCH).err()).contains("1 stream (1 with a leader), 0 gaps"));
 
@@ -87,7 +84,7 @@ final class LabIT {
         assertThat(lab("down").out()).isEqualTo("lab STRETCH: 6 processes ended, everything deleted\n");
         assertThat(processes()).isEmpty();
         assertThat(home.resolve("lab/STRETCH")).doesNotExist();
-        for (int port = FIRST; port < FIRST + 30; port++) {
+        for (int port = FIRST_PORT; port < FIRST_PORT + 30; port++) {
             try (var free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 assertThat(free.isBound()).isTrue();
             }
@@ -97,13 +94,13 @@ final class LabIT {
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"2.9.10", "2.10.27", "2.12.15"})
-    void soItDoesOnOlderReleases(String version) throws Exception {
-        aTopologyRunsIsHurtIsSeenAndEndsWithoutATrace(version);
+    void aLabStartsLosesASiteRestartsItAndShutsDownCleanlyOnOlderVersions(String version) throws Exception {
+        aLabStartsLosesASiteRestartsItAndShutsDownCleanly(version);
     }
 
     @Test
-    void eachServerAndSiteMayRunAReleaseOfItsOwn() {
-        Stretchc up = up("--server-version", "2.10.27", "--server-version", "us=2.15.1", "--no-streams");
+    void aSiteCanRunAVersionOfItsOwn() {
+        CommandRun up = up("--server-version", "2.10.27", "--server-version", "us=2.15.1", "--no-streams");
         assertThat(up.code()).as(up.err()).isZero();
         assertThat(up.out()).contains("emea_1  server  emea  2.10.27", "us_1    server  us    2.15.1");
         assertThat(stretchc("observe", STRETCH).err()).contains("different versions: `2.10.27`, `2.15.1`.");
@@ -111,12 +108,12 @@ final class LabIT {
     }
 
     @Test
-    void whatIsReadyForTheBadDayStartsAndNeverBesideWhomItReplaces() {
+    void anArbiterStartsButAStandInIsRefusedWhileItsServerRuns() {
         assertThat(up("--no-streams").code()).isZero();
         assertThat(lab("run", "arbiter", "emea_4").out()).isEqualTo("started: emea_4\n");
         assertThat(stretchc("observe", STRETCH).err()).contains("7 servers");
 
-        Stretchc wrong = lab("run", "stand-in", "us_1");
+        CommandRun wrong = lab("run", "stand-in", "us_1");
         assertThat(wrong.code()).isEqualTo(4);
         assertThat(wrong.err()).contains("`us_1` runs");
         assertThat(lab("run", "stand-in", "us_9").code()).isEqualTo(2);
@@ -124,18 +121,18 @@ final class LabIT {
                 .contains("it has `emea_4`, `emea_5`, `emea_6`, `us_4`, `us_5`, `us_6`.");
         assertThat(lab("run", "witness", "emea_4").code()).isEqualTo(2);
 
-        // a site that is lost takes its arbiters along
+        // Killing a site also kills its arbiters.
         assertThat(lab("kill", "emea").out()).isEqualTo("killed: emea_1, emea_2, emea_3, emea_4\n");
         assertThat(lab("down").code()).isZero();
     }
 
-    /** Without the right to mount, a sentence says so. */
+    /** Skipped without the right to mount. */
     @Test
-    void aServerWhoseDiskIsFullSwitchesItsJetStreamOffAndHasEverythingWhenThereIsRoomAgain() {
+    void aFullDiskDisablesJetStreamAndNothingIsLostOnceItIsFreed() {
         assertThat(up().code()).isZero();
         assertThat(lab("fill", "us_1").err()).contains("Server `us_1` runs");
         assertThat(lab("kill", "us_1").code()).isZero();
-        Stretchc filled = lab("fill", "us_1");
+        CommandRun filled = lab("fill", "us_1");
         assumeThat(filled.err()).doesNotContain("Mounting a disk needs Linux and the right to mount");
         assertThat(filled.out()).isEqualTo("almost full: us_1\n");
 
@@ -143,7 +140,7 @@ final class LabIT {
             assertThat(lab("start", "us_1").code()).isZero();
             String ledger = home.resolve("ledger.jsonl").toString();
             // The tag gives both streams a replica on us_1.
-            Stretchc load = lab(
+            CommandRun load = lab(
                     "load",
                     STRETCH,
                     "--streams",
@@ -161,11 +158,11 @@ final class LabIT {
 
             assertThat(lab("kill", "us_1").code()).isZero();
             assertThat(lab("fill", "--undo", "us_1").out()).isEqualTo("with room again: us_1\n");
-            Stretchc start = lab("start", "us_1");
+            CommandRun start = lab("start", "us_1");
             assertThat(start.code()).as(start.err()).isZero();
             assertThat(lab("audit", STRETCH, "--ledger", ledger).code()).isZero();
         } finally {
-            lab("down"); // else the disk stays mounted
+            lab("down"); // Unmounts the disk.
         }
     }
 
@@ -175,7 +172,7 @@ final class LabIT {
      */
     private void publishUntilJetStreamIsDisabled() {
         LabEnv account = LabEnv.parse(lab("env", "--account", "acc1").out());
-        try (var client = Client.connect(account.options())) {
+        try (var client = TestClient.connect(account.options())) {
             await().untilAsserted(() -> {
                 for (int i = 0; i < 16; i++) {
                     client.connection().publish("foo.ballast", new byte[32 * 1024]);
@@ -186,9 +183,9 @@ final class LabIT {
     }
 
     @Test
-    void aStoreIsWipedOnlyWhenItsServerIsGone() {
+    void aStoreIsWipedOnlyWhileItsServerIsStopped() {
         assertThat(up().code()).isZero();
-        Stretchc refused = lab("wipe", "us_1");
+        CommandRun refused = lab("wipe", "us_1");
         assertThat(refused.code()).isEqualTo(4);
         assertThat(refused.err()).contains("Server `us_1` runs", "stretchc lab kill us_1");
         Path store = home.resolve("lab/STRETCH/stores/STRETCH/servers/us_1");
@@ -197,7 +194,7 @@ final class LabIT {
         assertThat(lab("kill", "us_1").code()).isZero();
         assertThat(lab("wipe", "us_1").out()).isEqualTo("wiped: us_1\n");
         assertThat(store).doesNotExist();
-        Stretchc start = lab("start", "us_1");
+        CommandRun start = lab("start", "us_1");
         assertThat(start.code()).as(start.err()).isZero();
         assertThat(lab("stop", "us_1").out()).isEqualTo("stopped: us_1\n");
         assertThat(lab("logs", "us_1").out()).contains("== us_1 (server)");
@@ -205,12 +202,12 @@ final class LabIT {
     }
 
     @Test
-    void labsOfOneTopologyLiveSideBySideAndAreNeverMistaken() {
+    void twoLabsOfOneTopologyRunIndependently() {
         assertThat(up("--no-streams").code()).isZero();
-        Stretchc taken = lab("up", STRETCH, "--name", "second", "--ports", "19010");
+        CommandRun taken = lab("up", STRETCH, "--name", "second", "--ports", "19010");
         assertThat(taken.code()).isEqualTo(4);
         assertThat(taken.err()).contains("is used by another program", "--ports");
-        Stretchc other = up("--server-version", "2.12.15");
+        CommandRun other = up("--server-version", "2.12.15");
         assertThat(other.code()).isEqualTo(4);
         assertThat(other.err()).contains("A lab `STRETCH` exists already", "stretchc lab down --lab STRETCH");
 
@@ -218,9 +215,9 @@ final class LabIT {
         assertThat(lab("up", STRETCH, "--name", "second", "--ports", "19100", "--no-streams")
                         .code())
                 .isZero();
-        Stretchc which = lab("kill", "us");
-        assertThat(which.code()).isEqualTo(2);
-        assertThat(which.err()).contains("several labs, `STRETCH`, `second`", "--lab");
+        CommandRun ambiguous = lab("kill", "us");
+        assertThat(ambiguous.code()).isEqualTo(2);
+        assertThat(ambiguous.err()).contains("several labs, `STRETCH`, `second`", "--lab");
         assertThat(stretchc("observe", STRETCH).code()).isEqualTo(6);
         assertThat(stretchc("observe", STRETCH, "--lab", "second").code()).isZero();
         assertThat(lab("kill", "us", "--lab", "second").code()).isZero();
@@ -230,7 +227,7 @@ final class LabIT {
     }
 
     @Test
-    void aLabWhoseStateIsDamagedEndsByNameAndKeepsNobodyElseFromWorking() throws IOException {
+    void aLabWithDamagedStateCanBeShutDownAndDoesNotBlockOthers() throws IOException {
         assertThat(up("--no-streams").code()).isZero();
         assertThat(lab("up", STRETCH, "--name", "second", "--ports", "19100", "--no-streams")
                         .code())
@@ -238,7 +235,7 @@ final class LabIT {
         Files.writeString(home.resolve("lab/second/lab.json"), "{");
 
         assertThat(lab("kill", "us_1").out()).isEqualTo("killed: us_1\n");
-        Stretchc status = lab("status");
+        CommandRun status = lab("status");
         assertThat(status.out()).contains("lab STRETCH: 5 servers run");
         assertThat(status.err()).contains("is not usable", "stretchc lab down --lab second");
         assertThat(lab("up", STRETCH, "--name", "second", "--ports", "19100").code())
@@ -246,7 +243,7 @@ final class LabIT {
         assertThat(lab("down", "--lab", "second").out()).contains("6 processes ended, everything deleted");
 
         Files.delete(home.resolve("lab/STRETCH/lab.json"));
-        Stretchc orphans = up();
+        CommandRun orphans = up();
         assertThat(orphans.code()).isEqualTo(4);
         assertThat(orphans.err()).contains("Servers of a former lab `STRETCH` still run");
         assertThat(lab("down", "--lab", "STRETCH").out()).contains("5 processes ended");
@@ -254,9 +251,9 @@ final class LabIT {
     }
 
     @Test
-    void whatIsMistypedHurtsNobody() {
+    void mistypedArgumentsStopNoServer() {
         assertThat(up("--no-streams").code()).isZero();
-        Stretchc down = lab("down", "nope.yaml");
+        CommandRun down = lab("down", "nope.yaml");
         assertThat(down.code()).isEqualTo(2);
         assertThat(down.err()).contains("There is no topology `nope.yaml`.");
         assertThat(lab("kill", "").code()).isEqualTo(2);
@@ -266,17 +263,17 @@ final class LabIT {
     }
 
     @Test
-    void aServerIsNotHeldUpByOthersThatAreMeantToBeAway() {
+    void startDoesNotWaitForServersThatWereKilled() {
         assertThat(up().code()).isZero();
         assertThat(lab("kill", "us,emea_2").code()).isZero();
-        Stretchc alone = lab("start", "emea_2");
+        CommandRun alone = lab("start", "emea_2");
         assertThat(alone.code()).as(alone.err()).isZero();
-        Stretchc enough = lab("start", "us_3");
+        CommandRun enough = lab("start", "us_3");
         assertThat(enough.code()).as(enough.err()).isZero();
         assertThat(lab("down").code()).isZero();
     }
 
-    /** Only a nats-server that was started with the configuration is a server of the lab. */
+    /** Only a nats-server that was started with the configuration belongs to the lab. */
     @Test
     void aProcessThatOnlyNamesAConfigurationIsLeftAlone() throws IOException {
         assertThat(up("--no-streams").code()).isZero();
@@ -292,20 +289,20 @@ final class LabIT {
     }
 
     @Test
-    void noSecretStandsAnywhereButInTheStateThatOnlyItsOwnerReads() throws IOException {
+    void thePasswordIsOnlyInTheOwnerReadableStateFile() throws IOException {
         assertThat(up("--no-streams").code()).isZero();
         Path state = home.resolve("lab/STRETCH/lab.json");
         String password = Files.readString(state).replaceAll("(?s).*\"password\" : \"(\\w+)\".*", "$1");
         assertThat(password).hasSizeGreaterThan(20);
         assertThat(Files.getPosixFilePermissions(state)).hasSize(2);
-        assertThat(lab("kill", "us,emea").code()).isZero(); // nothing changes while it is read
+        assertThat(lab("kill", "us,emea").code()).isZero(); // No file may change during the search.
         try (Stream<Path> all = Files.walk(home)) {
             for (Path file : all.filter(Files::isRegularFile)
                     .filter(f -> !f.equals(state))
                     .toList()) {
                 assertThat(Files.readAllBytes(file))
                         .as(file.toString())
-                        .asString(java.nio.charset.StandardCharsets.ISO_8859_1)
+                        .asString(StandardCharsets.ISO_8859_1)
                         .doesNotContain(password);
             }
         }
@@ -314,13 +311,13 @@ final class LabIT {
     }
 
     @Test
-    void aServerThatDoesNotComeUpIsSaidWithItsLastWords() throws IOException {
+    void aServerThatFailsToStartIsReportedWithTheEndOfItsLog() throws IOException {
         Path topology = home.resolve("broken.yaml");
         Files.writeString(
                 topology,
                 Files.readString(Path.of(STRETCH))
                         .replace("  http_base_path: /nats/dashboard", "  extra: { max_control_line: 9999999999 }"));
-        Stretchc up = lab("up", topology.toString(), "--ports", "19200");
+        CommandRun up = lab("up", topology.toString(), "--ports", "19200");
         assertThat(up.code()).isEqualTo(6);
         assertThat(up.err()).contains("ended. The last lines of its log:", "max_control_line");
         assertThat(lab("down").code()).isZero();

@@ -14,25 +14,25 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A load that somebody ends with Ctrl-C, on a stream that was there before. */
+/** Interrupts {@code lab load} with SIGINT while it writes to an existing stream. */
 @DisabledOnOs(OS.WINDOWS)
 final class LoadInterruptIT {
     private static final int PORTS = 184;
 
     @Test
-    void anInterruptedLoadLeavesAWholeLedger(@TempDir Path home) throws Exception {
+    void anInterruptedLoadLeavesACompleteLedger(@TempDir Path home) throws Exception {
         Path ledger = home.resolve("ledger.jsonl");
-        var lines = new LedgerFileLines(ledger);
+        var lines = new LedgerLines(ledger);
         try (var observed = ObservedCluster.boot("2.12.15", home, PORTS);
-                var view = SystemView.connect(ObservedCluster.client(PORTS)
+                var view = SystemView.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("admin", "stretch")
                         .build());
-                var user = Client.connect(ObservedCluster.client(PORTS)
+                var user = TestClient.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("acc1", "stretch")
                         .build())) {
-            observed.cluster().awaitMetaGroup(view, ObservedCluster.SIX);
-            Streams.place(user, "foo", "ha:1");
-            Process load = start(home, observed.topology(), ledger);
+            observed.cluster().awaitMetaGroup(view, ObservedCluster.SERVERS);
+            TestStreams.createReplicated(user, "foo", "ha:1");
+            Process load = startLoad(home, observed.topology(), ledger);
             await().until(() -> !load.isAlive() || lines.acked("foo").size() > 100);
 
             new ProcessBuilder("kill", "-INT", Long.toString(load.pid()))
@@ -44,7 +44,7 @@ final class LoadInterruptIT {
             String out = Files.readString(home.resolve("load.out"), StandardCharsets.UTF_8);
             assertThat(out).contains("foo ", "KV_LOAD ");
             assertThat(Files.getPosixFilePermissions(ledger)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-            Stretchc audit = Stretchc.run(
+            CommandRun audit = CommandRun.run(
                     ObservedCluster.ENVIRONMENT,
                     "lab",
                     "audit",
@@ -54,7 +54,7 @@ final class LoadInterruptIT {
                     "--format",
                     "json");
             assertThat(audit.code()).as(audit.toString()).isZero();
-            JsonNode report = SystemView.json(audit.out());
+            JsonNode report = SystemView.parseJson(audit.out());
             assertThat(report.path("ledger_complete").asBoolean()).isTrue();
             assertThat(report.path("streams")).hasSize(2).allSatisfy(s -> {
                 assertThat(s.path("acked").asLong())
@@ -62,7 +62,7 @@ final class LoadInterruptIT {
                         .isEqualTo(s.path("messages").asLong());
                 assertThat(s.path("copies")).hasSize(3);
             });
-            assertThat(Stretchc.run(
+            assertThat(CommandRun.run(
                                     ObservedCluster.ENVIRONMENT,
                                     "lab",
                                     "load",
@@ -74,11 +74,11 @@ final class LoadInterruptIT {
         }
     }
 
-    private static Process start(Path home, Path topology, Path ledger) throws Exception {
+    private static Process startLoad(Path home, Path topology, Path ledger) throws Exception {
         var java = Path.of(System.getProperty("java.home"), "bin", "java");
         var builder = new ProcessBuilder(
                         "env",
-                        "--default-signal=INT", // a shell gives background jobs SIGINT ignored, and so their children
+                        "--default-signal=INT", // Background jobs of a shell, and their children, ignore SIGINT.
                         java.toString(),
                         "-jar",
                         "target/stretchc.jar",

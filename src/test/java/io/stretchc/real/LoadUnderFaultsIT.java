@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A load through the sudden death and return of a server that leads: nothing that was acknowledged is lost. */
+/** Kills and restarts a stream's leader under load, and audits the ledger. */
 final class LoadUnderFaultsIT {
     private static final int PORTS = 285;
 
@@ -19,16 +19,16 @@ final class LoadUnderFaultsIT {
     @ValueSource(strings = "2.15.1")
     void nothingIsLostWhenOneServerDiesAndReturns(String version, @TempDir Path home) throws Exception {
         Path ledger = home.resolve("ledger.jsonl");
-        var lines = new LedgerFileLines(ledger);
+        var lines = new LedgerLines(ledger);
         try (var observed = ObservedCluster.boot(version, home, PORTS);
-                var view = SystemView.connect(ObservedCluster.client(PORTS)
+                var view = SystemView.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("admin", "stretch")
                         .build());
-                var user = Client.connect(ObservedCluster.client(PORTS)
+                var user = TestClient.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("acc1", "stretch")
                         .build())) {
-            observed.cluster().awaitMetaGroup(view, ObservedCluster.SIX);
-            var load = CompletableFuture.supplyAsync(() -> Stretchc.run(
+            observed.cluster().awaitMetaGroup(view, ObservedCluster.SERVERS);
+            var load = CompletableFuture.supplyAsync(() -> CommandRun.run(
                     ObservedCluster.ENVIRONMENT,
                     "lab",
                     "load",
@@ -39,16 +39,16 @@ final class LoadUnderFaultsIT {
                     ledger.toString()));
             await().until(() -> load.isDone() || lines.acked("LOAD_R3").size() > 100);
 
-            String leader = Streams.leader(user, "LOAD_R3");
+            String leader = TestStreams.awaitLeader(user, "LOAD_R3");
             observed.cluster().kill(leader);
             int before = lines.acked("LOAD_R3").size();
             await().until(() -> load.isDone() || lines.acked("LOAD_R3").size() > before + 100);
             observed.cluster().start("servers/" + leader + ".conf");
 
-            Stretchc loaded = load.get();
+            CommandRun loaded = load.get();
             assertThat(loaded.code()).as(loaded.toString()).isZero();
             assertThat(loaded.out()).contains("LOAD_R1", "LOAD_R3", "KV_LOAD", "LOAD_WQ");
-            Stretchc audit = Stretchc.run(
+            CommandRun audit = CommandRun.run(
                     ObservedCluster.ENVIRONMENT,
                     "lab",
                     "audit",
@@ -60,7 +60,7 @@ final class LoadUnderFaultsIT {
                     "--patience",
                     "60s");
             assertThat(audit.code()).as(audit.toString()).isZero();
-            JsonNode report = SystemView.json(audit.out());
+            JsonNode report = SystemView.parseJson(audit.out());
             assertThat(report.path("verdict").asText()).isEqualTo("kept");
             assertThat(report.path("ledger_complete").asBoolean()).isTrue();
             assertThat(report.path("streams")).hasSize(4).allSatisfy(s -> {
@@ -78,7 +78,7 @@ final class LoadUnderFaultsIT {
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = "2.10.27")
-    void norOnAnOlderRelease(String version, @TempDir Path home) throws Exception {
+    void nothingIsLostWhenOneServerDiesAndReturnsOnOlderVersions(String version, @TempDir Path home) throws Exception {
         nothingIsLostWhenOneServerDiesAndReturns(version, home);
     }
 }

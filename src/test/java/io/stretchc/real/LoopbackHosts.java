@@ -32,7 +32,7 @@ final class LoopbackHosts {
         return directory.resolve("host");
     }
 
-    /** The {@code lifecycle} of a topology that runs here. */
+    /** Returns the {@code lifecycle} block of a topology that runs on these hosts. */
     String lifecycle() {
         return """
                 lifecycle:
@@ -66,7 +66,7 @@ final class LoopbackHosts {
         operator.require("mkfifo " + directory.resolve("hold"));
     }
 
-    /** The server whose start is waiting; empty if there is none. */
+    /** Returns the server whose start is waiting, or an empty string. */
     String heldServer() throws IOException {
         Path held = directory.resolve("held");
         return Files.exists(held) ? Files.readString(held).strip() : "";

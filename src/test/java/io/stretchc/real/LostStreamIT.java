@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nats.client.api.ConsumerConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A stream that lived in the lost site only comes back from its backup, also when {@code apply} is killed meanwhile. */
+/**
+ * A stream with all replicas in the lost site is restored from its backup, even if {@code apply} is killed during the
+ * restore.
+ */
 @DisabledOnOs(OS.WINDOWS)
 final class LostStreamIT {
     private static final int PORTS = 20_600;
@@ -28,18 +32,19 @@ final class LostStreamIT {
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"2.10.27, 0", "2.12.15, 150", "2.15.1, 150"})
-    void itComesBackAfterApplyWasKilledInTheMiddle(String version, int millis, @TempDir Path home) throws Exception {
+    void aLostStreamIsRestoredFromItsBackupAlthoughApplyIsKilled(String version, int millis, @TempDir Path home)
+            throws Exception {
         try (var lab = BackupLab.up(home, version, PORTS, STREAM);
                 var client = lab.client()) {
             fill(client);
-            Contents before = Contents.of(client, "usr3");
+            StreamContents before = StreamContents.of(client, "usr3");
             Path backups = home.resolve("backups");
-            lab.good(
+            lab.runOk(
                     "backup", lab.topology(), "--out", backups.resolve("monday").toString());
             client.connection().jetStream().publish("usr3.late", new byte[10]);
-            lab.good("lab", "kill", "us");
+            lab.runOk("lab", "kill", "us");
             Path plan = home.resolve("plan.yaml");
-            lab.good(
+            lab.runOk(
                     "plan",
                     "recover",
                     "--lost",
@@ -52,30 +57,40 @@ final class LostStreamIT {
             assertThat(Files.readString(plan))
                     .contains("It comes back from the backup of ", MESSAGES + " messages up to sequence " + MESSAGES);
 
-            damagedIsRefused(lab, backups, plan);
-            kill(lab, backups, plan, millis);
-            Stretchc again = lab.run(apply(plan, backups));
+            assertMissingOrDamagedBackupIsRefused(lab, backups, plan);
+            killApplyDuringRestore(lab, backups, plan, millis);
+            CommandRun again = lab.run(applyArguments(plan, backups));
             assertThat(again.code()).as(again.toString()).isZero();
             await().ignoreExceptionsInstanceOf(IOException.class)
-                    .untilAsserted(() -> assertThat(Contents.of(client, "usr3")).isEqualTo(before));
+                    .untilAsserted(
+                            () -> assertThat(StreamContents.of(client, "usr3")).isEqualTo(before));
         }
     }
 
-    private static void damagedIsRefused(BackupLab lab, Path backups, Path plan) throws IOException {
-        assertThat(lab.run("apply", plan.toString(), "--approve", id(plan), "--attest-lost", "us", "--reason", "a test")
+    private static void assertMissingOrDamagedBackupIsRefused(BackupLab lab, Path backups, Path plan)
+            throws IOException {
+        assertThat(lab.run(
+                                "apply",
+                                plan.toString(),
+                                "--approve",
+                                PlanFiles.readId(plan),
+                                "--attest-lost",
+                                "us",
+                                "--reason",
+                                "a test")
                         .err())
                 .contains("Name the directory of the backups with `--backups`");
         Path file = backups.resolve("monday/acc1/usr3/backup.json");
-        String good = Files.readString(file);
-        Files.writeString(file, good + " ");
-        Stretchc refused = lab.run(apply(plan, backups));
+        String original = Files.readString(file);
+        Files.writeString(file, original + " ");
+        CommandRun refused = lab.run(applyArguments(plan, backups));
         assertThat(refused.code()).as(refused.toString()).isEqualTo(4);
         assertThat(refused.err()).contains("usr3` cannot be used. ");
-        Files.writeString(file, good);
+        Files.writeString(file, original);
     }
 
-    private static void kill(BackupLab lab, Path backups, Path plan, int millis) throws Exception {
-        var builder = new ProcessBuilder(command(apply(plan, backups)))
+    private static void killApplyDuringRestore(BackupLab lab, Path backups, Path plan, int millis) throws Exception {
+        var builder = new ProcessBuilder(launcherCommand(applyArguments(plan, backups)))
                 .redirectErrorStream(true)
                 .redirectOutput(plan.resolveSibling("said.txt").toFile());
         builder.environment().putAll(lab.environment());
@@ -89,14 +104,14 @@ final class LostStreamIT {
         assertThat(Files.readString(journal)).doesNotContain("\"event\":\"done\",\"step\":\"restore-acc1-usr3\"");
     }
 
-    private static String[] command(String[] words) {
-        String[] all = new String[words.length + 1];
+    private static String[] launcherCommand(String[] arguments) {
+        String[] all = new String[arguments.length + 1];
         all[0] = "./stretchc";
-        System.arraycopy(words, 0, all, 1, words.length);
+        System.arraycopy(arguments, 0, all, 1, arguments.length);
         return all;
     }
 
-    private static String[] apply(Path plan, Path backups) throws IOException {
+    private static String[] applyArguments(Path plan, Path backups) throws IOException {
         return new String[] {
             "apply",
             plan.toString(),
@@ -104,7 +119,7 @@ final class LostStreamIT {
             backups.toString(),
             "--no-copy-stores",
             "--approve",
-            id(plan),
+            PlanFiles.readId(plan),
             "--attest-lost",
             "us",
             "--reason",
@@ -112,11 +127,7 @@ final class LostStreamIT {
         };
     }
 
-    private static String id(Path plan) throws IOException {
-        return Files.readString(plan).replaceAll("(?s).*\nid: \"sha256:(\\w+)\".*", "$1");
-    }
-
-    private static void fill(Client client) throws Exception {
+    private static void fill(TestClient client) throws Exception {
         var random = new Random(2);
         CompletableFuture<?> last = CompletableFuture.completedFuture(null);
         for (int i = 0; i < MESSAGES; i++) {
@@ -128,9 +139,6 @@ final class LostStreamIT {
         client.connection()
                 .jetStreamManagement()
                 .addOrUpdateConsumer(
-                        "usr3",
-                        io.nats.client.api.ConsumerConfiguration.builder()
-                                .durable("dur")
-                                .build());
+                        "usr3", ConsumerConfiguration.builder().durable("dur").build());
     }
 }

@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nats.client.Message;
 import io.nats.client.api.StorageType;
 import io.nats.client.api.StreamConfiguration;
 import java.nio.charset.StandardCharsets;
@@ -16,15 +17,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two thousand streams on three real servers, in one look. */
+/** Observes two thousand streams on three real servers. */
 @Tag("long")
 final class ManyStreamsIT {
     private static final int STREAMS = 2000;
-    private static final int AT_A_TIME = 200;
+    private static final int BATCH_SIZE = 200;
 
     @Test
-    void twoThousandStreamsAreSeenInOneLook(@TempDir Path home) throws Exception {
-        Path out = Compiled.text("many.yaml", """
+    void oneObservationCoversTwoThousandStreams(@TempDir Path home) throws Exception {
+        Path out = CompiledTopologies.compileText("many.yaml", """
                 format: 1
                 cluster: { name: MANY, server_version: 2.12.15 }
                 defaults: { listen: 127.0.0.1, host: 127.0.0.1, store_dir: "./{server}", sync_interval: 2m }
@@ -45,22 +46,22 @@ final class ManyStreamsIT {
                 """, home);
         var environment = Map.of("MANY_PASSWORD", "secret");
         try (var cluster = RealCluster.boot(Binaries.of("2.12.15"), out.resolve("MANY"), home, environment);
-                var view = SystemView.connect(RealCluster.client("nats://127.0.0.1:16360")
+                var view = SystemView.connect(RealCluster.clientOptions("nats://127.0.0.1:16360")
                         .userInfo("sys", "secret")
                         .build());
-                var user = Client.connect(RealCluster.client("nats://127.0.0.1:16360")
+                var user = TestClient.connect(RealCluster.clientOptions("nats://127.0.0.1:16360")
                         .userInfo("app", "secret")
                         .build())) {
             cluster.awaitMetaGroup(view, List.of("m_1", "m_2", "m_3"));
-            create(user);
+            createStreams(user);
             Path file = home.resolve("snapshot.json");
 
             await().untilAsserted(() -> {
-                Stretchc run = Stretchc.run(
+                CommandRun run = CommandRun.run(
                         environment, "observe", home.resolve("many.yaml").toString(), "-o", file.toString());
 
                 assertThat(run.code()).as(run.err()).isZero();
-                var snapshot = ObservedCluster.read(file);
+                var snapshot = ObservedCluster.readSnapshot(file);
                 assertThat(snapshot.streams())
                         .hasSize(STREAMS)
                         .allMatch(s -> s.members().size() == 1
@@ -71,23 +72,23 @@ final class ManyStreamsIT {
         }
     }
 
-    private static void create(Client user) {
-        for (int first = 0; first < STREAMS; first += AT_A_TIME) {
-            var made = new ArrayList<CompletableFuture<io.nats.client.Message>>();
-            for (int i = first; i < first + AT_A_TIME; i++) {
+    private static void createStreams(TestClient user) {
+        for (int first = 0; first < STREAMS; first += BATCH_SIZE) {
+            var responses = new ArrayList<CompletableFuture<Message>>();
+            for (int i = first; i < first + BATCH_SIZE; i++) {
                 String config = StreamConfiguration.builder()
                         .name("S" + i)
                         .subjects("s." + i)
                         .storageType(StorageType.Memory)
                         .build()
                         .toJson();
-                made.add(user.connection()
+                responses.add(user.connection()
                         .requestWithTimeout(
                                 "$JS.API.STREAM.CREATE.S" + i,
                                 config.getBytes(StandardCharsets.UTF_8),
                                 Duration.ofSeconds(60)));
             }
-            made.forEach(m -> assertThat(new String(m.join().getData(), StandardCharsets.UTF_8))
+            responses.forEach(m -> assertThat(new String(m.join().getData(), StandardCharsets.UTF_8))
                     .contains("\"did_create\":true"));
         }
     }

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A replica is removed before the meta leader knows of another server with the tags of the stream. If the meta leader has
- * a replica itself, the removal fails and still takes effect, and no server ever takes the place (2.12.15).
+ * A replica is removed before the meta leader knows of another server with the stream's tags. If the meta leader has a
+ * replica itself, the removal reports an error but takes effect, and the replica is never replaced (2.12.15).
  */
 @Tag("long")
 final class MissingReplicaIT {
@@ -23,7 +23,7 @@ final class MissingReplicaIT {
 
     @Test
     void applyGivesTheStreamAnotherReplica(@TempDir Path home) throws Exception {
-        try (LostSites lab = LostSites.up(home, PORTS, "2.12.15")) {
+        try (SiteLossLab lab = SiteLossLab.up(home, PORTS, "2.12.15")) {
             String changed = home.resolve("changed.yaml").toString();
             Files.writeString(
                     Path.of(changed),
@@ -31,20 +31,20 @@ final class MissingReplicaIT {
                             .replace("name: us_1, tags: [\"ha:1\"]", "name: us_1, tags: [\"ha:2\"]")
                             .replace("name: us_3, tags: [\"ha:2\"]", "name: us_3, tags: [\"ha:1\"]"));
             String plan = home.resolve("converge.yaml").toString();
-            lab.good("plan", "converge", changed, "-o", plan);
-            lead(lab, "emea_1");
+            lab.runOk("plan", "converge", changed, "-o", plan);
+            moveMetaLeaderTo(lab, "emea_1");
             assertThat(lab.run("apply", plan, "--topology", changed, "--yes", "--pause-after", "configure-us_1")
                             .code())
                     .isEqualTo(5);
 
             LabEnv acc1 =
-                    LabEnv.parse(lab.good("lab", "env", "--account", "acc1").out());
-            try (var client = Client.connect(acc1.options())) {
+                    LabEnv.parse(lab.runOk("lab", "env", "--account", "acc1").out());
+            try (var client = TestClient.connect(acc1.options())) {
                 byte[] peer = "{\"peer\":\"us_1\"}".getBytes(StandardCharsets.UTF_8);
                 var answer = client.connection().request("$JS.API.STREAM.PEER.REMOVE.foo", peer, Duration.ofSeconds(9));
                 assertThat(new String(answer.getData(), StandardCharsets.UTF_8)).contains("10075");
 
-                Stretchc done = lab.good("apply", plan, "--topology", changed, "--yes");
+                CommandRun done = lab.runOk("apply", plan, "--topology", changed, "--yes");
 
                 assertThat(done.err()).contains("a stream lacks replicas, and no server takes the free place");
                 var group = Objects.requireNonNull(client.connection()
@@ -56,11 +56,12 @@ final class MissingReplicaIT {
         }
     }
 
-    private static void lead(LostSites lab, String server) {
-        LabEnv system = LabEnv.parse(lab.good("lab", "env").out());
+    private static void moveMetaLeaderTo(SiteLossLab lab, String server) {
+        LabEnv system = LabEnv.parse(lab.runOk("lab", "env").out());
         try (var view = SystemView.connect(system.options())) {
             await().until(() -> {
-                view.ask("$JS.API.META.LEADER.STEPDOWN", "{\"placement\":{\"tags\":[\"unique:" + server + "\"]}}");
+                view.requestAll(
+                        "$JS.API.META.LEADER.STEPDOWN", "{\"placement\":{\"tags\":[\"unique:" + server + "\"]}}");
                 return view.metaLeaders().stream()
                         .anyMatch(l -> l.path("server").path("name").asText().equals(server));
             });

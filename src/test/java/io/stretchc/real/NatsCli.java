@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,24 +13,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The {@code nats} command line tool, where the machine has it: {@code STRETCHC_NATS_CLI}, else on PATH. */
+/** Runs the {@code nats} CLI, which is found through {@code STRETCHC_NATS_CLI} or on the path. */
 record NatsCli(Path executable, Path directory) {
     static Optional<Path> find() {
         String named = System.getenv().getOrDefault("STRETCHC_NATS_CLI", "");
         if (!named.isEmpty()) {
             return Optional.of(Path.of(named));
         }
-        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
+        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(p -> Path.of(p, "nats"))
                 .filter(Files::isExecutable)
                 .findFirst();
     }
 
-    JsonNode json(String... arguments) throws IOException, InterruptedException {
-        return SystemView.json(text(arguments));
+    JsonNode runForJson(String... arguments) throws IOException, InterruptedException {
+        return SystemView.parseJson(run(arguments));
     }
 
-    String text(String... arguments) throws IOException, InterruptedException {
+    String run(String... arguments) throws IOException, InterruptedException {
         var command = new ArrayList<String>(List.of(executable.toString(), "--no-context"));
         command.addAll(List.of(arguments));
         Path out = directory.resolve("nats.out");

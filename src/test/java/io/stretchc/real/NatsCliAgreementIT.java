@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same cluster through the nats CLI and through a snapshot, field by field; skipped where there is no nats CLI. */
+/** Compares a snapshot field by field with what the nats CLI reports. Skipped without the nats CLI. */
 final class NatsCliAgreementIT {
     private static final int PORTS = 162;
     private static final String URL = "nats://127.0.0.1:" + PORTS + "20";
@@ -35,33 +35,33 @@ final class NatsCliAgreementIT {
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15"})
-    void soItDoesOnOlderReleases(String version, @TempDir Path home) throws Exception {
-        theSnapshotSaysWhatTheNatsCliSays(version, home);
+    void theSnapshotAgreesWithTheNatsCliOnOlderVersions(String version, @TempDir Path home) throws Exception {
+        theSnapshotAgreesWithTheNatsCli(version, home);
     }
 
     @ParameterizedTest
     @ValueSource(strings = "2.15.1")
-    void theSnapshotSaysWhatTheNatsCliSays(String version, @TempDir Path home) throws Exception {
+    void theSnapshotAgreesWithTheNatsCli(String version, @TempDir Path home) throws Exception {
         var found = NatsCli.find();
         assumeTrue(found.isPresent(), "the nats CLI is not on this machine (STRETCHC_NATS_CLI, PATH)");
         var cli = new NatsCli(found.orElseThrow(), home);
         try (var observed = ObservedCluster.boot(version, home, PORTS);
-                var view = SystemView.connect(ObservedCluster.client(PORTS)
+                var view = SystemView.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("admin", "stretch")
                         .build());
-                var user = Client.connect(ObservedCluster.client(PORTS)
+                var user = TestClient.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("acc1", "stretch")
                         .build())) {
-            observed.cluster().awaitMetaGroup(view, ObservedCluster.SIX);
-            Streams.place(user, "foo", "ha:1");
-            Streams.place(user, "bar", "ha:2");
+            observed.cluster().awaitMetaGroup(view, ObservedCluster.SERVERS);
+            TestStreams.createReplicated(user, "foo", "ha:1");
+            TestStreams.createReplicated(user, "bar", "ha:2");
             var stream = user.connection().jetStream();
             for (int i = 0; i < 7; i++) {
                 stream.publish("foo." + i, new byte[100]);
             }
             var pull = stream.subscribe(
                     "foo.*", PullSubscribeOptions.builder().durable("dur").build());
-            await() // its leader may be elected just now
+            await() // The consumer may still be electing its leader.
                     .until(() -> pull.fetch(3, Duration.ofSeconds(5)), l -> !l.isEmpty())
                     .get(0)
                     .ackSync(Duration.ofSeconds(60));
@@ -78,10 +78,12 @@ final class NatsCliAgreementIT {
         }
     }
 
-    /** Its report is a table only: what it prints of each server, and of each member of the meta group. */
+    /**
+     * Compares the servers and meta peers in {@code nats server report jetstream}, which is only available as a table.
+     */
     private static void assertReport(NatsCli cli, ClusterSnapshot snapshot) throws Exception {
         String report =
-                cli.text("--server", URL, "--user", "admin", "--password", "stretch", "server", "report", "jetstream");
+                cli.run("--server", URL, "--user", "admin", "--password", "stretch", "server", "report", "jetstream");
         var servers = new TreeSet<String>();
         var members = new TreeSet<String>();
         for (String line : report.lines().toList()) {
@@ -97,13 +99,13 @@ final class NatsCliAgreementIT {
                 assertMember(snapshot, cells);
             }
         }
-        assertThat(servers).as(report).containsExactlyElementsOf(ObservedCluster.SIX);
-        assertThat(members).as(report).containsExactlyElementsOf(ObservedCluster.SIX);
+        assertThat(servers).as(report).containsExactlyElementsOf(ObservedCluster.SERVERS);
+        assertThat(members).as(report).containsExactlyElementsOf(ObservedCluster.SERVERS);
     }
 
-    /** What `status` says of each server, against the same report. */
+    /** Compares the servers in {@code stretchc status} with {@code nats server report jetstream}. */
     private static void assertStatus(NatsCli cli) throws Exception {
-        Stretchc run = Stretchc.run(
+        CommandRun run = CommandRun.run(
                 System.getenv(),
                 "status",
                 "topologies/stretch.yaml",
@@ -117,7 +119,7 @@ final class NatsCliAgreementIT {
                 "stretch");
         JsonNode status = new ObjectMapper().readTree(run.out());
         String report =
-                cli.text("--server", URL, "--user", "admin", "--password", "stretch", "server", "report", "jetstream");
+                cli.run("--server", URL, "--user", "admin", "--password", "stretch", "server", "report", "jetstream");
         var theirs = new TreeSet<String>();
         var members = new TreeSet<String>();
         for (String line : report.lines().toList()) {
@@ -177,9 +179,9 @@ final class NatsCliAgreementIT {
     }
 
     private static void assertStream(NatsCli cli, ClusterSnapshot snapshot, String name) throws Exception {
-        JsonNode info =
-                cli.json("--server", URL, "--user", "acc1", "--password", "stretch", "stream", "info", name, "--json");
-        StreamState ours = ObservedCluster.stream(snapshot, name);
+        JsonNode info = cli.runForJson(
+                "--server", URL, "--user", "acc1", "--password", "stretch", "stream", "info", name, "--json");
+        StreamState ours = ObservedCluster.findStream(snapshot, name);
         assertThat(Objects.requireNonNull(ours.now().leader()).text())
                 .isEqualTo(info.path("cluster").path("leader").asText());
         assertGroup(info, ours.members());
@@ -191,9 +193,9 @@ final class NatsCliAgreementIT {
             assertThat(copy.lastSequence()).isEqualTo(state.path("last_seq").asLong());
         }
         assertThat(ours.consumers()).hasSize(state.path("consumer_count").asInt());
-        JsonNode config = SystemView.json(ours.config().json());
+        JsonNode config = SystemView.parseJson(ours.config().json());
         info.path("config").properties().forEach(e -> {
-            // only answers of the API carry what the answering server adds to the metadata
+            // Only API responses include the metadata that the responding server adds.
             if (!e.getKey().equals("metadata") && config.has(e.getKey())) {
                 assertThat(config.path(e.getKey())).as(e.getKey()).isEqualTo(e.getValue());
             }
@@ -201,9 +203,10 @@ final class NatsCliAgreementIT {
     }
 
     private static void assertConsumer(NatsCli cli, ClusterSnapshot snapshot) throws Exception {
-        JsonNode info = cli.json(
+        JsonNode info = cli.runForJson(
                 "--server", URL, "--user", "acc1", "--password", "stretch", "consumer", "info", "foo", "dur", "--json");
-        ConsumerState ours = ObservedCluster.stream(snapshot, "foo").consumers().get(0);
+        ConsumerState ours =
+                ObservedCluster.findStream(snapshot, "foo").consumers().get(0);
         ConsumerState.Now now = Objects.requireNonNull(ours.now());
         assertThat(now.leader().text())
                 .isEqualTo(info.path("cluster").path("leader").asText());
@@ -230,11 +233,14 @@ final class NatsCliAgreementIT {
         assertThat(ours).isEqualTo(theirs);
     }
 
-    /** An archive that the nats CLI gathers gives the same snapshot, but for what moves and for who listed what. */
+    /**
+     * Asserts that an archive of {@code nats audit gather} gives the same snapshot, except for volatile values and the
+     * source of the stream list.
+     */
     private static void assertArchive(NatsCli cli, ObservedCluster observed) throws Exception {
         Path archive = observed.home().resolve("gathered.zip");
         Path file = observed.home().resolve("archive.json");
-        String unused = cli.text(
+        String unused = cli.run(
                 "--server",
                 URL,
                 "--user",
@@ -249,7 +255,7 @@ final class NatsCliAgreementIT {
                 archive.toString());
         assertThat(unused).isNotNull();
 
-        Stretchc run = Stretchc.run(
+        CommandRun run = CommandRun.run(
                 Map.of(),
                 "observe",
                 observed.topology().toString(),
@@ -260,7 +266,7 @@ final class NatsCliAgreementIT {
 
         assertThat(run.code()).as(run.err()).isZero();
         ClusterSnapshot live = observed.observe();
-        ClusterSnapshot gathered = ObservedCluster.read(file);
+        ClusterSnapshot gathered = ObservedCluster.readSnapshot(file);
         var codec = new SnapshotCodec();
         assertThat(codec.fingerprint(gathered)).isEqualTo(codec.fingerprint(live));
         assertThat(gathered.meta().now()).isEqualTo(live.meta().now());
@@ -270,7 +276,7 @@ final class NatsCliAgreementIT {
         assertThat(gathered.servers())
                 .allMatch(s ->
                         ids.contains(s.now().id() + s.now().started() + s.now().configDigest() + s.site()));
-        assertThat(ObservedCluster.stream(gathered, "foo").now().copies())
-                .isEqualTo(ObservedCluster.stream(live, "foo").now().copies());
+        assertThat(ObservedCluster.findStream(gathered, "foo").now().copies())
+                .isEqualTo(ObservedCluster.findStream(live, "foo").now().copies());
     }
 }

@@ -33,29 +33,29 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A real cluster as it is, and as it falls apart, seen through the command. */
+/** Runs {@code observe} on a real cluster while it is healthy, loses a server, and loses its quorum. */
 final class ObserverIT {
     private static final int PORTS = 161;
 
     @ParameterizedTest
     @ValueSource(strings = "2.12.15")
-    void seesWhatIsThereAndWhatIsGone(String version, @TempDir Path home) throws Exception {
+    void snapshotsFollowAClusterFromHealthyToLostQuorum(String version, @TempDir Path home) throws Exception {
         try (var observed = ObservedCluster.boot(version, home, PORTS);
-                var view = SystemView.connect(ObservedCluster.client(PORTS)
+                var view = SystemView.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("admin", "stretch")
                         .build());
-                var user = Client.connect(ObservedCluster.client(PORTS)
+                var user = TestClient.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("acc1", "stretch")
                         .build())) {
-            observed.cluster().awaitMetaGroup(view, ObservedCluster.SIX);
+            observed.cluster().awaitMetaGroup(view, ObservedCluster.SERVERS);
             List<String> placed = fill(user);
 
-            await().untilAsserted(() -> assertWhole(observed.observe(), version, placed));
+            await().untilAsserted(() -> assertHealthy(observed.observe(), version, placed));
 
-            assertSeesWhomNobodyExpects();
+            assertObservesUnexpectedServers();
 
             observed.cluster().kill("us_1");
-            await().untilAsserted(() -> assertLost(observed.observe()));
+            await().untilAsserted(() -> assertOneServerLost(observed.observe()));
 
             observed.cluster().kill("us_2");
             observed.cluster().kill("us_3");
@@ -66,27 +66,35 @@ final class ObserverIT {
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.15.1"})
-    void soItSeesOnOtherReleases(String version, @TempDir Path home) throws Exception {
-        seesWhatIsThereAndWhatIsGone(version, home);
+    void snapshotsFollowAClusterFromHealthyToLostQuorumOnOtherVersions(String version, @TempDir Path home)
+            throws Exception {
+        snapshotsFollowAClusterFromHealthyToLostQuorum(version, home);
     }
 
-    /** The one that is expected answers first, being asked directly; an arbiter or a stranger would come after it. */
-    private static void assertSeesWhomNobodyExpects() throws Exception {
-        var one = new TreeMap<ServerName, SiteName>();
-        one.put(new ServerName("emea_1"), new SiteName("emea"));
+    /**
+     * The expected server is asked directly and responds first. The observer must still wait for others, such as
+     * arbiters.
+     */
+    private static void assertObservesUnexpectedServers() throws Exception {
+        var expectedServers = new TreeMap<ServerName, SiteName>();
+        expectedServers.put(new ServerName("emea_1"), new SiteName("emea"));
         var login = new Login(List.of("nats://127.0.0.1:" + PORTS + "20"), "admin", "stretch");
         try (var query = JnatsQuery.connect(login)) {
             var observer = new Observer(query, new TreeMap<>(), Timeouts.USUAL, InstantSource.system());
-            assertThat(observer.observe(new Expected("STRETCH", one)).servers())
-                    .extracting(x -> x.name().text())
-                    .containsExactlyElementsOf(ObservedCluster.SIX);
+            assertThat(observer.observe(new Expected("STRETCH", expectedServers))
+                            .servers())
+                    .extracting(server -> server.name().text())
+                    .containsExactlyElementsOf(ObservedCluster.SERVERS);
         }
     }
 
-    /** An R3 stream with five messages, of which a durable consumer acks two; a bucket; a stream on us_1 alone. */
-    private static List<String> fill(Client user) throws Exception {
-        List<String> placed = Streams.place(user, "foo", "ha:1");
-        var manage = user.connection().jetStreamManagement();
+    /**
+     * Creates an R3 stream with five messages, of which a durable consumer acknowledges two, a bucket, and an R1 stream
+     * on {@code us_1}. Returns the servers of the R3 stream.
+     */
+    private static List<String> fill(TestClient user) throws Exception {
+        List<String> placed = TestStreams.createReplicated(user, "foo", "ha:1");
+        var management = user.connection().jetStreamManagement();
         await().ignoreExceptionsInstanceOf(IOException.class)
                 .ignoreExceptionsInstanceOf(JetStreamApiException.class)
                 .untilAsserted(() -> {
@@ -96,7 +104,7 @@ final class ObserverIT {
                                     .name("config")
                                     .replicas(3)
                                     .build());
-                    manage.addStream(StreamConfiguration.builder()
+                    management.addStream(StreamConfiguration.builder()
                             .name("lone")
                             .subjects("lone.*")
                             .placement(Placement.builder().tags("unique:us_1").build())
@@ -114,29 +122,31 @@ final class ObserverIT {
         return placed;
     }
 
-    private static void assertWhole(ClusterSnapshot s, String version, List<String> placed) {
-        ServerVersion v = ServerVersion.parse(version).orElseThrow();
-        assertThat(s.cluster()).isEqualTo("STRETCH");
-        assertThat(s.domain()).isEqualTo("hub");
-        assertThat(s.gaps()).isEmpty();
-        assertThat(s.servers())
+    private static void assertHealthy(ClusterSnapshot snapshot, String version, List<String> placed) {
+        ServerVersion expectedVersion = ServerVersion.parse(version).orElseThrow();
+        assertThat(snapshot.cluster()).isEqualTo("STRETCH");
+        assertThat(snapshot.domain()).isEqualTo("hub");
+        assertThat(snapshot.gaps()).isEmpty();
+        assertThat(snapshot.servers())
                 .hasSize(6)
-                .allMatch(x -> x.jetstream() == JetStream.ENABLED && x.version().equals(v) && x.site() != null)
-                .allMatch(x ->
-                        (x.now().configDigest() == null) == (version.startsWith("2.9.") || version.startsWith("2.10.")))
-                .extracting(x -> x.name().text())
-                .containsExactlyElementsOf(ObservedCluster.SIX);
-        assertThat(s.meta().size()).isEqualTo(6);
-        assertThat(s.meta().members())
+                .allMatch(server -> server.jetstream() == JetStream.ENABLED
+                        && server.version().equals(expectedVersion)
+                        && server.site() != null)
+                .allMatch(server -> (server.now().configDigest() == null)
+                        == (version.startsWith("2.9.") || version.startsWith("2.10.")))
+                .extracting(server -> server.name().text())
+                .containsExactlyElementsOf(ObservedCluster.SERVERS);
+        assertThat(snapshot.meta().size()).isEqualTo(6);
+        assertThat(snapshot.meta().members())
                 .extracting(Member::label)
-                .containsExactlyInAnyOrderElementsOf(ObservedCluster.SIX);
-        assertThat(s.meta().now().leader()).isNotNull();
-        assertThat(s.meta().members())
+                .containsExactlyInAnyOrderElementsOf(ObservedCluster.SERVERS);
+        assertThat(snapshot.meta().now().leader()).isNotNull();
+        assertThat(snapshot.meta().members())
                 .allMatch(Member::keepsUp)
                 .allMatch(m -> m.name() != null && m.peer().equals(m.name().peerId()))
                 .extracting(Member::label)
-                .containsExactlyInAnyOrderElementsOf(ObservedCluster.SIX);
-        StreamState foo = ObservedCluster.stream(s, "foo");
+                .containsExactlyInAnyOrderElementsOf(ObservedCluster.SERVERS);
+        StreamState foo = ObservedCluster.findStream(snapshot, "foo");
         assertThat(foo.members())
                 .allMatch(Member::keepsUp)
                 .extracting(Member::label)
@@ -153,44 +163,52 @@ final class ObserverIT {
             assertThat(n.ackFloor()).isEqualTo(2);
             assertThat(n.delivered()).isBetween(2L, 5L);
         });
-        assertThat(ObservedCluster.stream(s, "KV_config").now().copies()).hasSize(3);
-        assertThat(ObservedCluster.stream(s, "lone").members())
+        assertThat(ObservedCluster.findStream(snapshot, "KV_config").now().copies())
+                .hasSize(3);
+        assertThat(ObservedCluster.findStream(snapshot, "lone").members())
                 .extracting(Member::label)
                 .containsExactly("us_1");
     }
 
-    /** The meta group lives on; a stream that only us_1 had is listed, and nobody has it. */
-    private static void assertLost(ClusterSnapshot s) {
-        assertThat(s.servers()).extracting(x -> x.name().text()).doesNotContain("us_1");
-        assertThat(s.gaps()).contains(new Gap("server us_1", "did not answer"));
-        assertThat(s.meta().now().leader()).isNotNull();
-        StreamState lone = ObservedCluster.stream(s, "lone");
+    /** The meta group keeps its leader. The R1 stream of {@code us_1} is listed, but has no reachable replica. */
+    private static void assertOneServerLost(ClusterSnapshot snapshot) {
+        assertThat(snapshot.servers())
+                .extracting(server -> server.name().text())
+                .doesNotContain("us_1");
+        assertThat(snapshot.gaps()).contains(new Gap("server us_1", "did not answer"));
+        assertThat(snapshot.meta().now().leader()).isNotNull();
+        StreamState lone = ObservedCluster.findStream(snapshot, "lone");
         assertThat(lone.members()).isEmpty();
         assertThat(lone.now().listed()).isTrue();
         assertThat(lone.config().replicas()).isZero();
-        assertThat(ObservedCluster.stream(s, "foo").now().leader()).isNotNull();
+        assertThat(ObservedCluster.findStream(snapshot, "foo").now().leader()).isNotNull();
     }
 
-    /** Nobody leads the meta group, whatever some followers still say; one copy of foo is left. On 2.9, only a former leader knows the members. */
-    private static void assertNoQuorum(ClusterSnapshot s, String version) {
-        assertThat(s.servers()).extracting(x -> x.name().text()).containsExactly("emea_1", "emea_2", "emea_3");
-        assertThat(s.servers()).noneMatch(ServerState::namesItselfLeader);
-        assertThat(s.meta().now().leader()).isNull();
-        assertThat(s.meta().size()).isEqualTo(6);
+    /**
+     * The meta group has no leader, although followers may still name one, and {@code foo} has one replica left. On
+     * 2.9, only a former leader knows the meta peers.
+     */
+    private static void assertNoQuorum(ClusterSnapshot snapshot, String version) {
+        assertThat(snapshot.servers())
+                .extracting(server -> server.name().text())
+                .containsExactly("emea_1", "emea_2", "emea_3");
+        assertThat(snapshot.servers()).noneMatch(ServerState::namesItselfLeader);
+        assertThat(snapshot.meta().now().leader()).isNull();
+        assertThat(snapshot.meta().size()).isEqualTo(6);
         List<String> members =
-                s.meta().members().stream().map(Member::label).sorted().toList();
+                snapshot.meta().members().stream().map(Member::label).sorted().toList();
         assertThat(members)
                 .isIn(
                         version.startsWith("2.9.")
-                                ? List.of(ObservedCluster.SIX, List.of())
-                                : List.of(ObservedCluster.SIX));
-        StreamState foo = ObservedCluster.stream(s, "foo");
+                                ? List.of(ObservedCluster.SERVERS, List.of())
+                                : List.of(ObservedCluster.SERVERS));
+        StreamState foo = ObservedCluster.findStream(snapshot, "foo");
         assertThat(foo.now().leader()).isNull();
         assertThat(foo.now().copies()).hasSize(1).allMatch(c -> c.messages() == 5);
         assertThat(foo.members()).hasSize(3).noneMatch(Member::keepsUp);
         assertThat(foo.now().listed())
                 .as("without a meta leader there is no list")
                 .isNull();
-        assertThat(s.gaps()).extracting(Gap::subject).contains("account acc1", "server us_2");
+        assertThat(snapshot.gaps()).extracting(Gap::subject).contains("account acc1", "server us_2");
     }
 }

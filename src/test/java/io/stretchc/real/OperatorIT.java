@@ -12,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server whose accounts come from an operator. The topology says only how to log in to them. */
+/** A server in operator mode. The topology has only the credentials for its accounts. */
 final class OperatorIT {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.3"})
-    void theDeclaredCredentialsLogIn(String version, @TempDir Path home) throws Exception {
+    void theDeclaredCredentialsAuthenticateInOperatorMode(String version, @TempDir Path home) throws Exception {
         NKey system = NKey.createAccount(null);
         NKey shop = NKey.createAccount(null);
         Path topology = Files.writeString(home.resolve("topology.yaml"), """
@@ -30,17 +30,17 @@ final class OperatorIT {
                   - { name: %s, users: [{ context: { name: shop, creds_file: "%s" } }] }
                 """.formatted(
                         version,
-                        Jwt.key(system),
-                        Jwt.credentials(home.resolve("admin.creds"), system),
-                        Jwt.key(shop),
-                        Jwt.credentials(home.resolve("shop.creds"), shop)));
+                        Jwt.publicKey(system),
+                        Jwt.writeCredentials(home.resolve("admin.creds"), system),
+                        Jwt.publicKey(shop),
+                        Jwt.writeCredentials(home.resolve("shop.creds"), shop)));
         Path out = home.resolve("out");
-        Stretchc compiled = Stretchc.run(Map.of(), "compile", topology.toString(), "--out", out.toString());
+        CommandRun compiled = CommandRun.run(Map.of(), "compile", topology.toString(), "--out", out.toString());
         assertThat(compiled.code()).as(compiled.toString()).isZero();
-        Files.writeString(out.resolve("OPERATED/operator.conf"), Production.operator(system, shop));
+        Files.writeString(out.resolve("OPERATED/operator.conf"), ProductionFixture.operatorConfig(system, shop));
 
         try (var cluster = RealCluster.boot(Binaries.of(version), out.resolve("OPERATED"), home);
-                var client = Client.connect(RealCluster.client("nats://127.0.0.1:20560")
+                var client = TestClient.connect(RealCluster.clientOptions("nats://127.0.0.1:20560")
                         .authHandler(Nats.credentials(home.resolve("shop.creds").toString()))
                         .build())) {
             assertThat(cluster.names()).containsExactly("n_1");
@@ -51,35 +51,35 @@ final class OperatorIT {
                             .subjects("orders")
                             .build());
 
-            Stretchc seen = Stretchc.run(
+            CommandRun observed = CommandRun.run(
                     Map.of("STRETCHC_STATE", home.resolve("state").toString()), "observe", topology.toString());
 
-            assertThat(seen.code()).as(seen.toString()).isZero();
-            assertThat(seen.out()).contains("\"name\":\"ORDERS\"", "\"listed\":true");
+            assertThat(observed.code()).as(observed.toString()).isZero();
+            assertThat(observed.out()).contains("\"name\":\"ORDERS\"", "\"listed\":true");
         }
     }
 
-    /** What comes of the import has the accounts, though no other file has them. */
+    /** The compiled files must include the operator and its accounts, which were only in the server's own file. */
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.3"})
     void anOperatorInTheFileOfTheServerIsImported(String version, @TempDir Path home) throws Exception {
         NKey shop = NKey.createAccount(null);
-        Path own = Files.writeString(
+        Path original = Files.writeString(
                 home.resolve("n_1.conf"),
                 "server_name: n_1\nlisten: \"127.0.0.1:20561\"\n"
-                        + Production.operator(NKey.createAccount(null), shop));
+                        + ProductionFixture.operatorConfig(NKey.createAccount(null), shop));
         Path topology = home.resolve("topology.yaml");
         Path out = home.resolve("out");
 
-        Stretchc imported = Stretchc.run(
-                Map.of(), "import", own.toString(), "--server-version", version, "--output", topology.toString());
-        Stretchc compiled = Stretchc.run(Map.of(), "compile", topology.toString(), "--out", out.toString());
+        CommandRun imported = CommandRun.run(
+                Map.of(), "import", original.toString(), "--server-version", version, "--output", topology.toString());
+        CommandRun compiled = CommandRun.run(Map.of(), "compile", topology.toString(), "--out", out.toString());
 
         assertThat(imported.code()).as(imported.toString()).isZero();
         assertThat(compiled.code()).as(compiled.toString()).isZero();
         try (var cluster = RealCluster.boot(Binaries.of(version), out.resolve("NATS"), home);
-                var client = Client.connect(RealCluster.client("nats://127.0.0.1:20561")
-                        .authHandler(Nats.credentials(Jwt.credentials(home.resolve("shop.creds"), shop)
+                var client = TestClient.connect(RealCluster.clientOptions("nats://127.0.0.1:20561")
+                        .authHandler(Nats.credentials(Jwt.writeCredentials(home.resolve("shop.creds"), shop)
                                 .toString()))
                         .build())) {
             assertThat(cluster.names()).containsExactly("n_1");

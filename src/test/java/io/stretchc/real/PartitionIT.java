@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -19,79 +20,80 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cut between two data centres: each side seen as it is, and one cluster again when it heals. */
+/** Partitions two sites with network namespaces, observes both sides, and heals the partition. */
 final class PartitionIT {
     private static final String STRETCH = "topologies/stretch.yaml";
 
     @TempDir
     private Path home = Path.of("");
 
-    private Stretchc stretchc(String... words) {
+    private CommandRun stretchc(String... arguments) {
         Map<String, String> environment = new TreeMap<>(System.getenv());
         environment.put("STRETCHC_STATE", home.toString());
-        return Stretchc.run(environment, words);
+        return CommandRun.run(environment, arguments);
     }
 
     @BeforeEach
-    void onlyWhereNetworksCanBeMade() throws IOException, InterruptedException {
-        Networks.assume();
+    void assumeNamespaces() throws IOException, InterruptedException {
+        NetworkAssumptions.assumeNamespaces();
     }
 
     @AfterEach
-    void down() {
+    void stopLab() {
         stretchc("lab", "down");
     }
 
     @Test
     @Tag("long")
-    void bothSidesAreSeenAsTheyAreAndNothingAcknowledgedIsLost() throws Exception {
-        cut("2.15.1");
+    void aPartitionIsObservedFromBothSidesAndLosesNoMessage() throws Exception {
+        partitionAndHeal("2.15.1");
     }
 
     @Test
     @Tag("long")
-    void soAreTheyOnAnOlderRelease() throws Exception {
-        cut("2.10.27");
+    void aPartitionIsObservedFromBothSidesAndLosesNoMessageOnAnOlderVersion() throws Exception {
+        partitionAndHeal("2.10.27");
     }
 
-    /** Also when its state is damaged, as after a crash. */
+    /** The cleanup must work even with a damaged state file, as after a crash. */
     @Test
-    void aLabWithADistanceLeavesNothingBehind() throws Exception {
-        Networks.assumeDistance();
-        Stretchc up = stretchc(
+    void aLabWithLatencyLeavesNoNetworkDeviceBehind() throws Exception {
+        NetworkAssumptions.assumeDistance();
+        CommandRun up = stretchc(
                 "lab", "up", STRETCH, "--netns", "--delay", "40ms", "--jitter", "5ms", "--loss", "1%", "--no-wait");
         assertThat(up.code()).as(up.err()).isZero();
         assertThat(up.out()).contains("distance between sites: 40ms each way, 5ms more or less; 1% of the packets");
-        var far = Pattern.compile("us_1 .* ([\\d.]+):(\\d+)").matcher(up.out());
-        assertThat(far.find()).isTrue();
+        var remoteAddress = Pattern.compile("us_1 .* ([\\d.]+):(\\d+)").matcher(up.out());
+        assertThat(remoteAddress.find()).isTrue();
         await().ignoreExceptions().until(() -> {
             long begin = System.nanoTime();
-            try (var socket = new Socket(far.group(1), Integer.parseInt(far.group(2)))) {
-                // there and back again, and never faster
+            try (var socket = new Socket(remoteAddress.group(1), Integer.parseInt(remoteAddress.group(2)))) {
+                // Connecting takes one round trip, which is at least 2 * (40 - 5) ms.
                 assertThat(System.nanoTime() - begin).isGreaterThanOrEqualTo(70_000_000);
                 return socket.isConnected();
             }
         });
 
-        String number = far.group(1).split("\\.", -1)[2];
-        String alias = Networks.say("ip -o link show stc" + number).replaceAll("(?s).* alias (\\S+).*", "$1");
+        String number = remoteAddress.group(1).split("\\.", -1)[2];
+        String alias =
+                NetworkAssumptions.runShell("ip -o link show stc" + number).replaceAll("(?s).* alias (\\S+).*", "$1");
         assertThat(alias).startsWith("stretchc-");
         Files.writeString(home.resolve("lab/STRETCH/lab.json"), "{");
 
         assertThat(stretchc("lab", "down", "--lab", "STRETCH").out()).contains("6 processes ended");
-        assertThat(Networks.say("ip -o link")).doesNotContain(alias);
-        // unless another lab has taken this network meanwhile
-        assertThat(Networks.say(
+        assertThat(NetworkAssumptions.runShell("ip -o link")).doesNotContain(alias);
+        // Skips the check if another lab has taken this network meanwhile.
+        assertThat(NetworkAssumptions.runShell(
                         "ip link show stc%1$s >&2 || { ip netns list | grep ^stretchc-10-213-%1$s-; pgrep -fa ' stc%1$s[w]'; }"
                                 .formatted(number)))
                 .isEmpty();
     }
 
-    private void cut(String version) throws Exception {
-        Stretchc up = stretchc("lab", "up", STRETCH, "--netns", "--server-version", version);
+    private void partitionAndHeal(String version) throws Exception {
+        CommandRun up = stretchc("lab", "up", STRETCH, "--netns", "--server-version", version);
         assertThat(up.code()).as(up.err()).isZero();
         String ledger = home.resolve("load.jsonl").toString();
-        CompletableFuture<Stretchc> load = CompletableFuture.supplyAsync(() -> stretchc(
+        CompletableFuture<CommandRun> load = CompletableFuture.supplyAsync(() -> stretchc(
                 "lab",
                 "load",
                 "--for",
@@ -110,11 +112,11 @@ final class PartitionIT {
         assertThat(stretchc("lab", "partition", "emea|us").code()).isZero();
         assertThat(stretchc("lab", "status").out()).contains("cut: emea_1, emea_2, emea_3 | us_1, us_2, us_3");
 
-        // three of six on either side: neither can keep or elect a meta leader
+        // With three of six peers, neither side can keep or elect a meta leader.
         await().untilAsserted(() -> {
-            assertThat(from("10.213.", "1:4220").err())
+            assertThat(observeFrom("10.213.", "1:4220").err())
                     .contains("3 servers, no meta leader", "did not answer: `us_1`, `us_2`, `us_3`");
-            assertThat(from("10.213.", "4:4223").err())
+            assertThat(observeFrom("10.213.", "4:4223").err())
                     .contains("3 servers, no meta leader", "did not answer: `emea_1`, `emea_2`, `emea_3`");
         });
 
@@ -125,18 +127,18 @@ final class PartitionIT {
         await().untilAsserted(() -> assertThat(stretchc("observe", STRETCH).err())
                 .contains("6 servers, meta leader", "3 streams (3 with a leader), 0 gaps"));
         assertThat(load.get(3, TimeUnit.MINUTES).code()).isZero();
-        Stretchc audit = stretchc("lab", "audit", "--ledger", ledger);
+        CommandRun audit = stretchc("lab", "audit", "--ledger", ledger);
         assertThat(audit.code()).as(audit.out() + audit.err()).isZero();
         assertThat(audit.out()).startsWith("0 acknowledged messages are lost; every promise was kept.");
-        Stretchc end = stretchc("lab", "down");
+        CommandRun end = stretchc("lab", "down");
         assertThat(end.out()).contains("6 processes ended");
     }
 
-    /** An observation from one server of the lab's network. */
-    private Stretchc from(String network, String host) {
+    /** Observes the cluster through one server of the lab's network. */
+    private CommandRun observeFrom(String network, String host) {
         String json = stretchc("lab", "status", "--format", "json").out();
         String number = json.replaceAll("(?s).*?nats://10\\.213\\.(\\d+)\\..*", "$1");
-        String password = read().replaceAll("(?s).*\"password\" : \"(\\w+)\".*", "$1");
+        String password = readLabState().replaceAll("(?s).*\"password\" : \"(\\w+)\".*", "$1");
         return stretchc(
                 "observe",
                 STRETCH,
@@ -148,11 +150,11 @@ final class PartitionIT {
                 password);
     }
 
-    private String read() {
+    private String readLabState() {
         try {
-            return java.nio.file.Files.readString(home.resolve("lab/STRETCH/lab.json"));
+            return Files.readString(home.resolve("lab/STRETCH/lab.json"));
         } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
+            throw new UncheckedIOException(e);
         }
     }
 }

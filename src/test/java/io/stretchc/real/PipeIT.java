@@ -15,12 +15,12 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged program between pipes and devices, as a shell joins it. */
+/** Runs the packaged jar from a shell, with pipes and devices as its input and output. */
 class PipeIT {
     private static final int PORT = 20_790;
 
     @Test
-    void aTopologyComesThroughAPipe() throws Exception {
+    void aTopologyIsReadFromAPipe() throws Exception {
         assertThat(shell("cat topologies/stretch.yaml | $STRETCHC validate -"))
                 .contains("exit 0")
                 .contains("0 errors");
@@ -28,20 +28,20 @@ class PipeIT {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aFullDiskIsNotTakenForSuccess() throws Exception {
+    void outputToAFullDiskIsAnError() throws Exception {
         assertThat(shell("$STRETCHC explain >/dev/full")).contains("exit 6").contains("not complete");
     }
 
     @Test
-    void aReaderThatHasEnoughIsNoFault() throws Exception {
-        // the reader is gone long before a Java process has something to say, so that its writing fails
+    void aClosedOutputPipeIsNotAnError() throws Exception {
+        // The reader exits long before the JVM has started, so that the first write fails.
         assertThat(shell("{ $STRETCHC explain; echo explained $? >&2; } | true"))
                 .contains("explained 0")
                 .doesNotContain("not complete");
     }
 
     @Test
-    void aLoginByNkeyLeavesNothingInTheTemporaryDirectory(@TempDir Path home) throws Exception {
+    void nkeyAuthenticationLeavesNothingInTheTemporaryDirectory(@TempDir Path home) throws Exception {
         UserNkey user = KeyFiles.generateUserNkey();
         Path seed = Files.writeString(home.resolve("seed"), user.seed());
         Path temporary = Files.createDirectory(home.resolve("tmp"));
@@ -67,8 +67,8 @@ class PipeIT {
         assertThat(Files.exists(Path.of("target/stretchc.jar"))).isTrue();
         Process process = builder.start();
         process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
-        return said;
+        return output;
     }
 }

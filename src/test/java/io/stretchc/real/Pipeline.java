@@ -59,7 +59,7 @@ abstract class Pipeline {
     /** Runs the job {@code review}, {@code plan}, {@code apply}, {@code drift} or {@code drill}. */
     abstract JobShell.Result job(String name, Run run) throws Exception;
 
-    /** A fresh machine. It shares the cache of nats-server binaries, since it cannot download them. */
+    /** Creates a fresh machine. It shares the cache of nats-server binaries, since it cannot download them. */
     JobShell newMachine() throws IOException {
         var machine = new JobShell(Files.createTempDirectory(home, "runner"));
         String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");

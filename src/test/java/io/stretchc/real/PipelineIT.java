@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The life of a cluster under each shipped pipeline, from the first commit to a failover. The servers run compiled files,
- * a client keeps writing, and every job has a fresh clone and no terminal. nats-server 2.10 reports no digest of its
- * configuration, so the two runs also cover both ways of checking {@code --from}.
+ * Operates a cluster with each shipped pipeline, from the first commit to a failover. The servers run compiled files, a
+ * client keeps writing, and every job has a fresh clone and no terminal. nats-server 2.10 reports no digest of its
+ * configuration, so the two tests also cover both ways of checking {@code --from}.
  */
 @SuppressWarnings("NullAway.Init") // the test method sets the fields before the steps that use them
 final class PipelineIT {
@@ -82,7 +82,7 @@ final class PipelineIT {
     private Pipeline pipeline;
     private LoopbackHosts hosts;
     private SystemView system;
-    private Client app;
+    private TestClient app;
 
     @Test
     void theGitLabPipelineOperatesAClusterFromItsFirstCommitToAFailover() throws Exception {
@@ -135,22 +135,26 @@ final class PipelineIT {
     private void startServers(String topology) throws Exception {
         repository.write(Pipeline.TOPOLOGY, topology);
         repository.commit();
-        Path compiled = Compiled.text("prod.yaml", topology, home).resolve("PAY");
+        Path compiled =
+                CompiledTopologies.compileText("prod.yaml", topology, home).resolve("PAY");
         for (String server : SERVERS) {
             hosts.start(server, compiled);
         }
-        system = SystemView.connect(
-                RealCluster.client(AMS_URLS).userInfo("admin", "admin-secret").build());
-        app = Client.connect(
-                RealCluster.client(AMS_URLS).userInfo("app", "app-secret").build());
+        system = SystemView.connect(RealCluster.clientOptions(AMS_URLS)
+                .userInfo("admin", "admin-secret")
+                .build());
+        app = TestClient.connect(RealCluster.clientOptions(AMS_URLS)
+                .userInfo("app", "app-secret")
+                .build());
         restartServersLeftOut(compiled);
         awaitHealthy();
     }
 
     /** On a busy machine, a meta group of 2.10.27 can form without one of its servers, which joins when it restarts. */
     private void restartServersLeftOut(Path compiled) throws Exception {
-        List<String> members = SystemView.members(await().until(system::metaLeaders, leaders -> leaders.size() == 1)
-                .get(0));
+        List<String> members =
+                SystemView.currentPeers(await().until(system::metaLeaders, leaders -> leaders.size() == 1)
+                        .get(0));
         for (String server : SERVERS) {
             if (!members.contains(server)) {
                 hosts.kill(server);
@@ -177,8 +181,9 @@ final class PipelineIT {
 
     /** A subscriber that never responds stands for a suspended run. */
     private void aLockThatCannotBeCheckedRefusesTheApply(Run run) throws Exception {
-        try (var suspended = Client.connect(
-                RealCluster.client(AMS_URLS).userInfo("admin", "admin-secret").build())) {
+        try (var suspended = TestClient.connect(RealCluster.clientOptions(AMS_URLS)
+                .userInfo("admin", "admin-secret")
+                .build())) {
             suspended.connection().subscribe(ClusterLock.subject("PAY"));
 
             assertThat(assertRefused(pipeline.job("apply", run))).contains("lock cannot be checked");
@@ -194,7 +199,10 @@ final class PipelineIT {
         assertThat(assertSucceeds(pipeline.job("apply", run))).containsAnyOf("The job was skipped", "has no steps");
     }
 
-    /** The change is the first of two commits in a push that is never applied, and {@code --from} then claims it was. */
+    /**
+     * The change is the first of two commits in a push that is never applied, and {@code --from} then claims that it
+     * was.
+     */
     private void anUnappliedChangeIsNeverReportedAsNoChanges() throws Exception {
         commitChange(
                 "NATS_APP_PASSWORD } }", "NATS_APP_PASSWORD }, permissions: { publish: { deny: [\"secret.>\"] } } }");
@@ -247,7 +255,7 @@ final class PipelineIT {
         Run run = push();
         assertSucceeds(pipeline.job("plan", run));
         hosts.reconfigureByHand("nats-ams-3", "max_connections: 4321");
-        await().untilAsserted(() -> assertThat(system.ask("$SYS.REQ.SERVER.PING.VARZ", "{}"))
+        await().untilAsserted(() -> assertThat(system.requestAll("$SYS.REQ.SERVER.PING.VARZ", "{}"))
                 .anyMatch(reply -> reply.at("/data/max_connections").asInt() == 4321));
 
         assertThat(assertRefused(pipeline.job("apply", run)))
@@ -325,9 +333,9 @@ final class PipelineIT {
         await().untilAsserted(() -> {
             assertThat(system.metaLeaders())
                     .singleElement()
-                    .extracting(SystemView::members)
+                    .extracting(SystemView::currentPeers)
                     .satisfies(members -> assertThat(members).containsExactlyInAnyOrderElementsOf(SERVERS));
-            Stretchc answer = Stretchc.run(
+            CommandRun answer = CommandRun.run(
                     PASSWORDS,
                     "ok-to-stop",
                     "nats-fra-1",

@@ -39,7 +39,7 @@ final class PreStopHookIT {
                 "2.12.15");
         stretchc("lab", "up", home + "/prod.yaml", "--ports", "28100");
         try {
-            long server = SystemView.json(stretchc("lab", "status", "--format", "json"))
+            long server = SystemView.parseJson(stretchc("lab", "status", "--format", "json"))
                     .at("/labs/0/servers/0/pid")
                     .asLong();
             Files.writeString(home.resolve("nats.pid"), String.valueOf(server));
@@ -68,7 +68,7 @@ final class PreStopHookIT {
     private String stretchc(String... arguments) {
         var environment = new HashMap<>(System.getenv());
         environment.putAll(labState());
-        Stretchc result = Stretchc.run(environment, arguments);
+        CommandRun result = CommandRun.run(environment, arguments);
         assertThat(result.code()).as(result.toString()).isZero();
         return result.out();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nats.client.AuthHandler;
 import io.nats.client.JetStreamOptions;
 import io.nats.client.NKey;
 import io.nats.client.Nats;
@@ -16,34 +17,35 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code production.yaml} with certificates, nkeys and JWTs made here, on the version it declares and a later one. */
+/** Runs {@code production.yaml} with fresh certificates, nkeys and JWTs, on its declared version and a later one. */
 @ExtendWith(FixedPorts.class)
 final class ProductionClusterIT {
     private static final List<String> ADDRESSES = List.of("127.0.0.1:4620", "127.0.0.1:4623");
 
     @ParameterizedTest
     @ValueSource(strings = "2.15.1")
-    void everyConnectionIsEncryptedAndEveryLoginIsByKey(String version, @TempDir Path home) throws Exception {
-        var production = Production.in(home);
+    void theProductionTopologyEnforcesTlsAndKeyAuthentication(String version, @TempDir Path home) throws Exception {
+        var production = ProductionFixture.create(home);
         Path out = production.out();
         NKey shop = production.shop();
-        SSLContext trust = production.certificates().trust();
+        SSLContext trust = production.certificates().trustingContext();
         Path binary = Binaries.of(version);
 
-        try (var hub = RealCluster.boot(binary, out.resolve("PROD"), home, Production.ENVIRONMENT);
+        try (var hub = RealCluster.boot(binary, out.resolve("PROD"), home, ProductionFixture.ENVIRONMENT);
                 var apac = RealCluster.boot(binary, out.resolve("PROD-APAC"), home);
                 var leaf = RealCluster.boot(binary, out.resolve("PROD/leafs/PROD-EDGE"), home, Map.of());
-                var hubView = SystemView.connect(tls(trust, ADDRESSES)
-                        .authHandler(new KeyLogin(production.admin()))
+                var hubView = SystemView.connect(tlsOptions(trust, ADDRESSES)
+                        .authHandler(new NkeyAuthHandler(production.admin()))
                         .build());
-                var leafView =
-                        SystemView.connect(jwt(trust, production.edgeAdmin()).build())) {
+                var leafView = SystemView.connect(
+                        jwtOptions(trust, production.edgeAdmin()).build())) {
             assertThat(apac.names()).containsExactly("apac_1", "apac_2");
             // Gateways make one meta group of both clusters; from 2.12 on, none forms before all of them are there.
             hub.awaitMetaGroup(
@@ -51,21 +53,22 @@ final class ProductionClusterIT {
             leaf.awaitMetaGroup(leafView, List.of("edge_1", "edge_2", "edge_3"));
 
             assertEncrypted(hubView);
-            assertThatThrownBy(() -> Nats.connect(RealCluster.client("nats://127.0.0.1:4620")
+            assertThatThrownBy(() -> Nats.connect(RealCluster.clientOptions("nats://127.0.0.1:4620")
                             .maxReconnects(0)
-                            .authHandler(new KeyLogin(shop))
+                            .authHandler(new NkeyAuthHandler(shop))
                             .build()))
                     .as("a client without TLS")
                     .isInstanceOf(IOException.class);
-            try (var atHub = Client.connect(tls(trust, ADDRESSES)
-                            .authHandler(new KeyLogin(shop))
+            try (var atHub = TestClient.connect(tlsOptions(trust, ADDRESSES)
+                            .authHandler(new NkeyAuthHandler(shop))
                             .build());
-                    var billing = Client.connect(tls(trust, ADDRESSES)
-                            .userInfo("billing", Production.ENVIRONMENT.get("PROD_BILLING_PASSWORD"))
+                    var billing = TestClient.connect(tlsOptions(trust, ADDRESSES)
+                            .userInfo("billing", ProductionFixture.ENVIRONMENT.get("PROD_BILLING_PASSWORD"))
                             .build());
-                    var inLeaf =
-                            Client.connect(jwt(trust, production.edgeAccount()).build())) {
-                assertThat(Streams.place(atHub, "orders", "ha:1")).containsExactly("east_1", "east_2", "west_1");
+                    var inLeaf = TestClient.connect(
+                            jwtOptions(trust, production.edgeAccount()).build())) {
+                assertThat(TestStreams.createReplicated(atHub, "orders", "ha:1"))
+                        .containsExactly("east_1", "east_2", "west_1");
                 assertService(atHub, billing);
                 assertLeafReachesHub(inLeaf);
                 assertReaderMayNotWrite(trust, production.reader(), atHub);
@@ -76,18 +79,19 @@ final class ProductionClusterIT {
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = "2.12.15")
-    void soTheyAreOnAnOlderRelease(String version, @TempDir Path home) throws Exception {
-        everyConnectionIsEncryptedAndEveryLoginIsByKey(version, home);
+    void theProductionTopologyEnforcesTlsAndKeyAuthenticationOnAnOlderVersion(String version, @TempDir Path home)
+            throws Exception {
+        theProductionTopologyEnforcesTlsAndKeyAuthentication(version, home);
     }
 
     private static void assertEncrypted(SystemView view) {
         List<JsonNode> all =
-                await().until(() -> view.ask("$SYS.REQ.SERVER.PING.VARZ", "{}"), replies -> replies.size() == 8);
+                await().until(() -> view.requestAll("$SYS.REQ.SERVER.PING.VARZ", "{}"), replies -> replies.size() == 8);
         for (JsonNode reply : all) {
             JsonNode varz = reply.path("data");
             assertThat(varz.path("tls_required").asBoolean()).as("client").isTrue();
-            boolean there = reply.path("server").path("cluster").asText().equals("PROD");
-            for (String listener : there ? List.of("cluster", "leaf", "gateway") : List.of("cluster", "gateway")) {
+            boolean isHub = reply.path("server").path("cluster").asText().equals("PROD");
+            for (String listener : isHub ? List.of("cluster", "leaf", "gateway") : List.of("cluster", "gateway")) {
                 assertThat(varz.path(listener).path("tls_required").asBoolean())
                         .as(listener)
                         .isTrue();
@@ -95,7 +99,7 @@ final class ProductionClusterIT {
         }
     }
 
-    private static void assertService(Client shop, Client billing) throws Exception {
+    private static void assertService(TestClient shop, TestClient billing) throws Exception {
         var answers = shop.connection().createDispatcher(m -> shop.connection().publish(m.getReplyTo(), m.getData()));
         answers.subscribe("price.get");
         shop.connection().flush(Duration.ofSeconds(60));
@@ -105,7 +109,7 @@ final class ProductionClusterIT {
         });
     }
 
-    private static void assertLeafReachesHub(Client leaf) throws IOException {
+    private static void assertLeafReachesHub(TestClient leaf) throws IOException {
         var hub = leaf.connection()
                 .jetStream(JetStreamOptions.builder().domain("hub").build());
         var ack = await().ignoreExceptionsInstanceOf(IOException.class)
@@ -113,9 +117,10 @@ final class ProductionClusterIT {
         assertThat(ack.getDomain()).isEqualTo("hub");
     }
 
-    private static void assertReaderMayNotWrite(SSLContext trust, NKey reader, Client shop) throws Exception {
-        try (var client = Client.connect(
-                tls(trust, ADDRESSES).authHandler(new KeyLogin(reader)).build())) {
+    private static void assertReaderMayNotWrite(SSLContext trust, NKey reader, TestClient shop) throws Exception {
+        try (var client = TestClient.connect(tlsOptions(trust, ADDRESSES)
+                .authHandler(new NkeyAuthHandler(reader))
+                .build())) {
             client.connection().publish("orders.reader", new byte[0]);
             client.connection().flush(Duration.ofSeconds(60));
             await().until(() -> client.connection().getLastError() != null
@@ -130,20 +135,22 @@ final class ProductionClusterIT {
         }
     }
 
-    private static Options.Builder tls(SSLContext trust, List<String> addresses) {
-        return RealCluster.client(addresses.stream().map(a -> "tls://" + a).toArray(String[]::new))
+    private static Options.Builder tlsOptions(SSLContext trust, List<String> addresses) {
+        return RealCluster.clientOptions(
+                        addresses.stream().map(a -> "tls://" + a).toArray(String[]::new))
                 .sslContext(trust);
     }
 
-    private static Options.Builder jwt(SSLContext trust, NKey account) throws IOException, GeneralSecurityException {
+    private static Options.Builder jwtOptions(SSLContext trust, NKey account)
+            throws IOException, GeneralSecurityException {
         NKey user = NKey.createUser(null);
         char[] token = Jwt.user(account, user).toCharArray();
-        return tls(trust, List.of("127.0.0.1:4660", "127.0.0.1:4661"))
+        return tlsOptions(trust, List.of("127.0.0.1:4660", "127.0.0.1:4661"))
                 .authHandler(Nats.staticCredentials(token, user.getSeed()));
     }
 
-    /** Logs in with an nkey. */
-    private record KeyLogin(NKey key) implements io.nats.client.AuthHandler {
+    /** Authenticates with an nkey. */
+    private record NkeyAuthHandler(NKey key) implements AuthHandler {
         @Override
         public byte[] sign(byte[] nonce) {
             try {
@@ -163,7 +170,7 @@ final class ProductionClusterIT {
         }
 
         @Override
-        public char @org.jspecify.annotations.Nullable [] getJWT() {
+        public char @Nullable [] getJWT() {
             return null;
         }
     }

@@ -48,12 +48,12 @@ final class RandomStream {
         declare();
     }
 
-    /** The body of its {@code STREAM.CREATE}. */
+    /** Returns the body of the {@code STREAM.CREATE} request. */
     String createRequest() {
         return config.toString();
     }
 
-    /** Its entry in a topology. */
+    /** Returns the stream's entry in a topology. */
     String declaration() {
         return declaration.toString();
     }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.stretchc.RandomTopology;
 import io.stretchc.Topologies;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,10 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** On servers started from the compiled files of a random topology, a successful {@code apply} leaves nothing to plan. */
+/**
+ * On servers started from the compiled files of a random topology, a successful {@code apply} leaves nothing to plan.
+ */
 final class RandomTopologiesIT {
     private static final int FIRST_PORT = 28_800;
-    private static final int CHANGES = 3;
+    private static final int EXIT_CHANGES_PENDING = 3;
 
     private final Map<String, String> environment = new TreeMap<>(System.getenv());
 
@@ -30,14 +31,14 @@ final class RandomTopologiesIT {
         environment.put(RandomTopology.PASSWORD, "not-a-secret");
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
         String text = RandomTopology.onLoopback(seed, version, FIRST_PORT).text() + "lifecycle: { kind: process }\n";
-        Path compiled = Compiled.text("t.yaml", text, home)
+        Path compiled = CompiledTopologies.compileText("t.yaml", text, home)
                 .resolve(Topologies.resolve(text).backbone().name());
         String changed = text.replace("max_payload: 2MB", "max_payload: 4MB")
                 .replace("[\"s0.>\"]", "[\"s0.>\", more], max_msgs: 1000");
 
         try (var cluster = RealCluster.boot(Binaries.of(version), compiled, home, environment)) {
             converge(text);
-            Compiled.text("t.yaml", changed, home);
+            CompiledTopologies.compileText("t.yaml", changed, home);
             converge(changed);
             assertThat(cluster.log(cluster.names().get(0))).contains("Reloaded server configuration");
         }
@@ -46,11 +47,11 @@ final class RandomTopologiesIT {
     private void converge(String text) throws IOException {
         String topology = home.resolve("t.yaml").toString();
         Path plan = home.resolve("plan.yaml");
-        await().untilAsserted(
-                        () -> expect(CHANGES, text, "plan", topology, "-o", plan.toString(), "--detailed-exitcode"));
-        String id = Files.readString(plan).replaceAll("(?s).*\nid: \"sha256:(\\w+)\".*", "$1");
+        await().untilAsserted(() -> runExpecting(
+                EXIT_CHANGES_PENDING, text, "plan", topology, "-o", plan.toString(), "--detailed-exitcode"));
+        String id = PlanFiles.readId(plan);
 
-        expect(
+        runExpecting(
                 0,
                 text,
                 "apply",
@@ -60,13 +61,13 @@ final class RandomTopologiesIT {
                 "--out",
                 home.resolve("out").toString());
 
-        expect(0, text, "plan", topology, "--detailed-exitcode");
+        runExpecting(0, text, "plan", topology, "--detailed-exitcode");
     }
 
-    private void expect(int code, String topology, String... words) {
-        Stretchc run = Stretchc.run(environment, words);
+    private void runExpecting(int code, String topology, String... arguments) {
+        CommandRun run = CommandRun.run(environment, arguments);
         assertThat(run.code())
-                .as("%s%n%s%n%s", topology, String.join(" ", words), run)
+                .as("%s%n%s%n%s", topology, String.join(" ", arguments), run)
                 .isEqualTo(code);
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Servers booted from a directory of compiled files, as {@code out/STRETCH}. */
+/** Servers started from a directory of compiled files, such as {@code out/STRETCH}. */
 final class RealCluster implements AutoCloseable {
     private static final Duration FORMATION_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration FINAL_TIMEOUT = Duration.ofMinutes(3);
@@ -64,13 +64,12 @@ final class RealCluster implements AutoCloseable {
         Objects.requireNonNull(running.remove(name), name).kill();
     }
 
-    /** Restarts a server with another release, and with its store. */
-    void upgrade(String name, Path other) throws IOException {
+    /** Restarts a server with another binary, keeping its store. */
+    void upgrade(String name, Path newBinary) throws IOException {
         kill(name);
-        running.put(name, RealServer.start(other, compiled, "servers/" + name + ".conf", home, environment));
+        running.put(name, RealServer.start(newBinary, compiled, "servers/" + name + ".conf", home, environment));
     }
 
-    /** What a server wrote so far. */
     String log(String name) throws IOException {
         return Objects.requireNonNull(running.get(name), name).log();
     }
@@ -101,12 +100,12 @@ final class RealCluster implements AutoCloseable {
             restartServersLeftOut(view, members);
         }
         hasFormed = true;
-        return leader.orElseGet(() -> await(view, members, FINAL_TIMEOUT));
+        return leader.orElseGet(() -> awaitPeers(view, members, FINAL_TIMEOUT));
     }
 
     private Optional<JsonNode> tryAwaitMetaGroup(SystemView view, List<String> members) {
         try {
-            return Optional.of(await(view, members, FORMATION_TIMEOUT));
+            return Optional.of(awaitPeers(view, members, FORMATION_TIMEOUT));
         } catch (ConditionTimeoutException e) {
             return Optional.empty();
         }
@@ -117,7 +116,7 @@ final class RealCluster implements AutoCloseable {
         if (leaders.isEmpty()) {
             return;
         }
-        List<String> current = SystemView.members(leaders.get(0));
+        List<String> current = SystemView.currentPeers(leaders.get(0));
         List<String> leftOut = members.stream()
                 .filter(name -> running.containsKey(name) && !current.contains(name))
                 .toList();
@@ -126,17 +125,17 @@ final class RealCluster implements AutoCloseable {
         }
     }
 
-    private JsonNode await(SystemView view, List<String> members, Duration patience) {
+    private JsonNode awaitPeers(SystemView view, List<String> members, Duration timeout) {
         var found = new ArrayList<JsonNode>();
-        Awaitility.await().atMost(patience).pollInterval(Duration.ofMillis(250)).untilAsserted(() -> {
+        Awaitility.await().atMost(timeout).pollInterval(Duration.ofMillis(250)).untilAsserted(() -> {
             for (RealServer server : running.values()) {
-                assertThat(server.alive())
-                        .as(() -> "%s runs; its log:%n%s".formatted(server.name(), tail(server)))
+                assertThat(server.isAlive())
+                        .as(() -> "%s runs; its log:%n%s".formatted(server.name(), logTail(server)))
                         .isTrue();
             }
             List<JsonNode> leaders = view.metaLeaders();
             assertThat(leaders).as("servers that name themselves leader").hasSize(1);
-            assertThat(SystemView.members(leaders.get(0)))
+            assertThat(SystemView.currentPeers(leaders.get(0)))
                     .as("current members, as the leader sees them")
                     .containsExactlyInAnyOrderElementsOf(members);
             found.clear();
@@ -145,7 +144,7 @@ final class RealCluster implements AutoCloseable {
         return found.get(0);
     }
 
-    /** Waits until exactly one of these servers names itself leader of the meta group, and tells which. */
+    /** Waits until exactly one server claims to lead the meta group and is among the candidates. Returns its name. */
     String awaitLeaderAmong(SystemView view, List<String> candidates) {
         return Awaitility.await()
                 .pollInterval(Duration.ofMillis(250))
@@ -158,7 +157,7 @@ final class RealCluster implements AutoCloseable {
     }
 
     /** Waits until a message to this subject is acknowledged by its stream. */
-    void awaitPublish(Client client, String subject) {
+    void awaitPublish(TestClient client, String subject) {
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(250))
                 .ignoreExceptionsInstanceOf(IOException.class)
@@ -180,17 +179,17 @@ final class RealCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until the running servers report these tags, by server. The interest of a system subscription reaches every
-     * server at a time of its own: a busy one may miss the first question.
+     * Waits until the servers report these tags. A system subscription reaches each server at a different time, so a
+     * busy one may miss the first request.
      */
     static void awaitTags(SystemView view, Map<String, List<String>> expected) {
-        Awaitility.await().untilAsserted(() -> assertThat(tags(view)).isEqualTo(expected));
+        Awaitility.await().untilAsserted(() -> assertThat(readTags(view)).isEqualTo(expected));
     }
 
-    /** Tags by server, as those report them that answered. */
-    private static Map<String, List<String>> tags(SystemView view) {
+    /** Returns the tags of each server that responds. */
+    private static Map<String, List<String>> readTags(SystemView view) {
         var tags = new TreeMap<String, List<String>>();
-        for (JsonNode reply : view.ask("$SYS.REQ.SERVER.PING.VARZ", "{}")) {
+        for (JsonNode reply : view.requestAll("$SYS.REQ.SERVER.PING.VARZ", "{}")) {
             var list = new ArrayList<String>();
             reply.path("data").path("tags").forEach(t -> list.add(t.asText()));
             tags.put(reply.path("server").path("name").asText(), list);
@@ -198,7 +197,7 @@ final class RealCluster implements AutoCloseable {
         return tags;
     }
 
-    private static String tail(RealServer server) {
+    private static String logTail(RealServer server) {
         try {
             String log = server.log();
             return log.substring(Math.max(0, log.length() - 2000));
@@ -207,8 +206,8 @@ final class RealCluster implements AutoCloseable {
         }
     }
 
-    /** Options of a client of this address. */
-    static Options.Builder client(String... urls) {
+    /** Returns the options of a client that reconnects forever. */
+    static Options.Builder clientOptions(String... urls) {
         return new Options.Builder()
                 .servers(urls)
                 .connectionTimeout(Duration.ofSeconds(5))

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A nats-server process that a test started, and the only kind it ever ends. */
+/** A nats-server process that a test has started. */
 final class RealServer implements AutoCloseable {
     private final String name;
     private final String file;
@@ -20,7 +20,7 @@ final class RealServer implements AutoCloseable {
         this.log = log;
     }
 
-    /** Starts a server with a file of a compiled directory; relative paths in it are those of {@code home}. */
+    /** Starts a server with a file below the compiled directory, and with {@code home} as its working directory. */
     static RealServer start(Path binary, Path compiled, String file, Path home, Map<String, String> environment)
             throws IOException {
         Path configuration = compiled.resolve(file);
@@ -39,7 +39,7 @@ final class RealServer implements AutoCloseable {
         return name;
     }
 
-    /** Its configuration, below the compiled directory. */
+    /** Returns the configuration file, relative to the compiled directory. */
     String file() {
         return file;
     }
@@ -48,11 +48,10 @@ final class RealServer implements AutoCloseable {
         return process.pid();
     }
 
-    boolean alive() {
+    boolean isAlive() {
         return process.isAlive();
     }
 
-    /** What the server wrote so far. */
     String log() throws IOException {
         return Files.readString(log);
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two members came back with empty disks and lead the stream; the third, which was away, has all messages. */
+/** Two replicas restart with empty disks and elect a leader, while the third, which has all messages, is down. */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
 final class RefillIT {
@@ -25,28 +25,28 @@ final class RefillIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27"})
-    void theFullestCopyLeadsAgainAndFillsTheOthers(String version, @TempDir Path home) throws Exception {
-        try (var lab = LostSites.up(home, PORTS, version)) {
-            lab.good("lab", "kill", "emea_1", "us_1", "us_2");
+    void refillMakesTheMostCompleteReplicaLeadAndFillTheOthers(String version, @TempDir Path home) throws Exception {
+        try (var lab = SiteLossLab.up(home, PORTS, version)) {
+            lab.runOk("lab", "kill", "emea_1", "us_1", "us_2");
             for (String name : List.of("us_1", "us_2")) {
                 wipe(home.resolve("state/lab/STRETCH/stores/STRETCH/servers").resolve(name));
             }
             lab.run("lab", "start", "us_1", "us_2");
-            await().pollInterval(Duration.ofSeconds(1)).until(() -> lab.led("us_1") || lab.led("us_2"));
-            lab.good("lab", "start", "emea_1");
+            await().pollInterval(Duration.ofSeconds(1)).until(() -> lab.isLeader("us_1") || lab.isLeader("us_2"));
+            lab.runOk("lab", "start", "emea_1");
 
             await().pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(
-                            () -> assertThat(lab.good("status", lab.topology()).out())
+                            () -> assertThat(lab.runOk("status", lab.topology()).out())
                                     .contains("A copy has messages that the leader of its stream lacks."));
-            lab.good("plan", "refill", lab.topology(), "-o", lab.plan().toString());
-            Stretchc applied = lab.run(
-                    "apply", lab.plan().toString(), "--approve", lab.id().substring(0, 12));
+            lab.runOk("plan", "refill", lab.topology(), "-o", lab.plan().toString());
+            CommandRun applied = lab.run(
+                    "apply", lab.plan().toString(), "--approve", lab.planId().substring(0, 12));
 
             assertThat(applied.code()).as(applied.toString()).isZero();
             long all = lab.messages();
             assertThat(lab.lastSequences()).containsExactly(all, all, all);
-            // consumers may have lost their positions with the disks
+            // The exit code is not checked, because consumers may have lost their positions with the disks.
             assertThat(lab.audit().out()).startsWith("0 acknowledged messages are lost");
         }
     }

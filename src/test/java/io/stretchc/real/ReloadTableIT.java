@@ -30,12 +30,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Changes each setting in a compiled configuration of a running nats-server and makes it reload, on each release. The
- * answers are the table that `diff` rests on; {@code -Dgolden=write} writes them.
+ * Changes each setting of a running nats-server and reloads it, on each version. The results are the table on which
+ * {@code diff} relies; {@code -Dgolden=write} rewrites it.
  */
 @Tag("long")
 final class ReloadTableIT {
-    private static final List<String> RELEASES =
+    private static final List<String> VERSIONS =
             List.of("2.9.10", "2.10.27", "2.12.15", "2.14.10", "2.14.11", "2.15.3", "2.15.4");
 
     private static final Path TABLE = Path.of("src/main/resources/io/stretchc/release/reload.txt");
@@ -43,19 +43,20 @@ final class ReloadTableIT {
     private static final Map<String, String> ENVIRONMENT =
             Map.of("ADMIN_PASSWORD", "admin-secret", "APP_PASSWORD", "app-secret");
 
-    private static final Pattern ANSWER =
+    private static final Pattern RELOAD_RESULT =
             Pattern.compile("Reloaded server configuration|Failed to reload server configuration: (.*)");
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * Texts for one place of a configuration, the first of which it has.
+     * Alternative texts for one place in a configuration.
      *
      * @param server the server whose configuration or accounts change
-     * @param section the line after which the place is
+     * @param section the text after which the place is
+     * @param forms the alternatives, of which the compiled file has the first
      */
-    private record Place(String server, boolean accounts, String section, List<String> forms) {
-        String in(String text, String form) {
+    private record SettingLocation(String server, ConfigPart part, String section, List<String> forms) {
+        String substitute(String text, String form) {
             int from = text.indexOf(section);
             int at = text.indexOf(forms.get(0), from);
             assertThat(from).as(section).isNotNegative();
@@ -67,47 +68,50 @@ final class ReloadTableIT {
     }
 
     /**
-     * One change, with the files before and after it.
+     * One change, with the server file and the accounts file before and after it.
      *
-     * @param compiled whether the files before it are as the compiler wrote them, so that every release takes them
+     * @param compiled whether the files before the change are the compiler's, which every version must accept
      */
     private record Change(String server, boolean compiled, List<String> before, List<String> after) {}
 
     private final Map<String, String> files = Topologies.compile(Topologies.resource("reload/all.yaml"));
 
     @Test
-    void isWhatServersAnswer(@TempDir Path home) throws Exception {
-        certificates(home);
+    void theReloadTableMatchesWhatRunningServersDo(@TempDir Path home) throws Exception {
+        createCertificates(home);
         Map<String, Change> changes = changes();
         var answers = new TreeMap<String, List<String>>();
         changes.keySet().forEach(k -> answers.put(k, new ArrayList<>()));
-        for (String release : RELEASES) {
-            try (var asked = new Asked(Binaries.of(release), home)) {
+        for (String version : VERSIONS) {
+            try (var asked = new ReloadedServer(Binaries.of(version), home)) {
                 for (Map.Entry<String, Change> change : changes.entrySet()) {
-                    answers.getOrDefault(change.getKey(), List.of()).add(asked.answer(change.getValue()));
+                    answers.getOrDefault(change.getKey(), List.of()).add(asked.reload(change.getValue()));
                 }
             }
         }
 
-        new GoldenFile(TABLE).mustHold(table(answers));
+        new GoldenFile(TABLE).mustHold(formatTable(answers));
     }
 
-    /** From 2.15 on, the program itself tells without a running server: {@code -t --test_reload}, with 3 for a restart. */
+    /**
+     * From 2.15 on, {@code nats-server -t --test_reload} predicts the result without a running server. It exits with 3
+     * if a restart is needed.
+     */
     @Test
-    void isWhatTheProgramForetells(@TempDir Path home) throws Exception {
-        certificates(home);
-        String release = RELEASES.get(RELEASES.size() - 1);
-        var differ = new ArrayList<String>();
+    void theReloadTableMatchesWhatTestReloadPredicts(@TempDir Path home) throws Exception {
+        createCertificates(home);
+        String version = VERSIONS.get(VERSIONS.size() - 1);
+        var mismatches = new ArrayList<String>();
         for (Map.Entry<String, Change> change : changes().entrySet()) {
             String[] key = change.getKey().split(" ", 2);
             boolean reloads = ReloadTable.read(Files.readString(TABLE))
-                    .verdict(key[0], key[1], ServerVersion.parse(release).orElseThrow())
+                    .verdict(key[0], key[1], ServerVersion.parse(version).orElseThrow())
                     .reloads();
             String server = "servers/" + change.getValue().server + ".conf";
-            write(home.resolve("before"), change.getValue().server, change.getValue().before);
-            write(home.resolve("after"), change.getValue().server, change.getValue().after);
+            writeConfigs(home.resolve("before"), change.getValue().server, change.getValue().before);
+            writeConfigs(home.resolve("after"), change.getValue().server, change.getValue().after);
             var program = new ProcessBuilder(
-                            Binaries.of(release).toString(),
+                            Binaries.of(version).toString(),
                             "-c",
                             "before/" + server,
                             "-t",
@@ -117,72 +121,75 @@ final class ReloadTableIT {
                     .redirectErrorStream(true);
             program.environment().putAll(ENVIRONMENT);
             Process asked = program.start();
-            String said = new String(asked.getInputStream().readAllBytes(), UTF_8);
+            String output = new String(asked.getInputStream().readAllBytes(), UTF_8);
             if ((asked.waitFor() == 0) != reloads) {
-                differ.add(change.getKey() + ": " + said.strip());
+                mismatches.add(change.getKey() + ": " + output.strip());
             }
         }
 
-        assertThat(differ).isEmpty();
+        assertThat(mismatches).isEmpty();
     }
 
-    private static void certificates(Path home) throws Exception {
-        Certificates.in(home.resolve("tls")).issue("a");
+    private static void createCertificates(Path home) throws Exception {
+        Certificates.createAuthority(home.resolve("tls")).issue("a");
         Files.copy(home.resolve("tls/a.crt"), home.resolve("tls/b.crt"));
         Files.copy(home.resolve("tls/a.key"), home.resolve("tls/b.key"));
         Files.copy(home.resolve("tls/ca.crt"), home.resolve("tls/cb.crt"));
     }
 
-    private static void write(Path home, String server, List<String> texts) throws IOException {
+    private static void writeConfigs(Path home, String server, List<String> texts) throws IOException {
         Files.createDirectories(home.resolve("servers"));
         Files.writeString(home.resolve("servers/" + server + ".conf"), texts.get(0));
         Files.writeString(home.resolve("accounts.conf"), texts.get(1));
     }
 
-    private static String table(Map<String, List<String>> answers) {
+    private static String formatTable(Map<String, List<String>> answers) {
         var text = new StringBuilder("""
             # What a running nats-server answers when it is told to reload a configuration in which one setting was
             # changed: it takes the change, or it refuses it and needs a restart, or it crashes; - where the release
             # has no such setting. Measured by ReloadTableIT, which writes this file.
 
             """);
-        String line = "%-46s %-8s" + " %-8s".repeat(RELEASES.size()) + " %s%n";
-        text.append(row(line, "setting", "change", RELEASES, "what the newest of those that do not reload says"));
+        String line = "%-46s %-8s" + " %-8s".repeat(VERSIONS.size()) + " %s%n";
+        text.append(formatRow(line, "setting", "change", VERSIONS, "what the newest of those that do not reload says"));
         answers.forEach((key, cells) -> {
             String reason = cells.stream()
                     .filter(c -> c.contains(" "))
                     .reduce("", (a, b) -> b)
                     .replaceFirst("^\\S+ ", "");
             List<String> words = cells.stream().map(c -> c.split(" ", 2)[0]).toList();
-            text.append(row(line, key.split(" ", 2)[0], key.split(" ", 2)[1], words, reason));
+            text.append(formatRow(line, key.split(" ", 2)[0], key.split(" ", 2)[1], words, reason));
         });
         return text.toString();
     }
 
-    private static String row(String form, String setting, String change, List<String> cells, String reason) {
+    private static String formatRow(String form, String setting, String change, List<String> cells, String reason) {
         var words = new ArrayList<Object>(List.of(setting, change));
         words.addAll(cells);
         words.add(reason);
         return form.formatted(words.toArray()).stripTrailing() + "\n";
     }
 
-    private String text(String file) {
+    private String compiledFile(String file) {
         return Objects.requireNonNull(files.get(file), file);
     }
 
-    /** A change for each setting and each thing that can become of it. */
+    /** Returns one change for each setting and kind of change. */
     private Map<String, Change> changes() {
         var changes = new TreeMap<String, Change>();
-        for (Place place : places()) {
-            for (String from : place.forms) {
-                for (String to : place.forms) {
+        for (SettingLocation location : locations()) {
+            for (String from : location.forms) {
+                for (String to : location.forms) {
                     if (!from.equals(to)) {
                         var change = new Change(
-                                place.server, from.equals(place.forms.get(0)), with(place, from), with(place, to));
+                                location.server,
+                                from.equals(location.forms.get(0)),
+                                filesWith(location, from),
+                                filesWith(location, to));
                         List<SettingChange> found = SettingChanges.between(
                                 SettingChanges.read(change.before.get(0), change.before.get(1)),
                                 SettingChanges.read(change.after.get(0), change.after.get(1)));
-                        // a websocket listener without TLS needs a setting that says so
+                        // A websocket listener without TLS also needs no_tls.
                         assertThat(found).as("%s -> %s", from, to).hasSize((from + to).contains("no_tls") ? 2 : 1);
                         found.forEach(f ->
                                 changes.putIfAbsent(f.kind() + " " + f.how().word(), change));
@@ -193,139 +200,168 @@ final class ReloadTableIT {
         return changes;
     }
 
-    private List<String> with(Place place, String form) {
-        String directory = place.server.startsWith("e") ? "ALL/leafs/EDGE/" : "ALL/";
-        String server = text(directory + "servers/" + place.server + ".conf");
-        String accounts = text(directory + "accounts.conf");
-        return place.accounts ? List.of(server, place.in(accounts, form)) : List.of(place.in(server, form), accounts);
+    private List<String> filesWith(SettingLocation location, String form) {
+        String directory = location.server.startsWith("e") ? "ALL/leafs/EDGE/" : "ALL/";
+        String server = compiledFile(directory + "servers/" + location.server + ".conf");
+        String accounts = compiledFile(directory + "accounts.conf");
+        return location.part == ConfigPart.ACCOUNTS
+                ? List.of(server, location.substitute(accounts, form))
+                : List.of(location.substitute(server, form), accounts);
     }
 
-    private List<Place> places() {
-        var all = new ArrayList<Place>();
-        all.add(server("", "server_name: \"a_1\"\n", "server_name: \"a_9\"\n"));
-        all.add(server("", "server_tags: [\"region:eu\"", "server_tags: [\"region:us\""));
-        all.add(server("", "listen: \"127.0.0.1:21101\"\n", "listen: \"127.0.0.1:21109\"\n"));
-        all.add(server("", "client_advertise: \"127.0.0.1:21101\"\n", "client_advertise: \"localhost:21101\"\n", ""));
-        all.add(server("", "http_port: 21103\n", "http_port: 21109\n", ""));
-        all.add(server("", "http_base_path: \"/nats\"\n", "http_base_path: \"/other\"\n", ""));
-        all.add(server("", "max_connections: 1000\n", "max_connections: 2000\n", ""));
-        all.add(server("", "max_payload: 1048576\n", "max_payload: 2097152\n", ""));
-        all.add(server("", "max_pending: 33554432\n", "max_pending: 67108864\n", ""));
-        tls(all, "\ntls {", "");
-        tls(all, "\ncluster {", "  ");
-        tls(all, "\nleafnodes {", "  ");
-        tls(all, "\ngateway {", "  ");
-        tls(all, "\nwebsocket {", "  ");
-        // of a server without gateways, which have the name of the cluster too
-        all.add(new Place("e_1", false, "\ncluster {", List.of("  name: \"EDGE\"\n", "  name: \"OTHER\"\n")));
-        all.add(server("\ncluster {", "  listen: \"127.0.0.1:21102\"\n", "  listen: \"127.0.0.1:21109\"\n"));
-        all.add(server("\ncluster {", "  advertise: \"127.0.0.1:21102\"\n", "  advertise: \"localhost:21102\"\n", ""));
-        all.add(server("\ncluster {", "    \"nats://127.0.0.1:21112\"\n", "    \"nats://127.0.0.1:21119\"\n"));
-        all.add(server("\njetstream {", "  store_dir: \"./a_1\"\n", "  store_dir: \"./other\"\n"));
-        all.add(server("\njetstream {", "  domain: \"hub\"\n", "  domain: \"other\"\n", ""));
-        all.add(server("\njetstream {", "  unique_tag: \"unique:\"\n", "  unique_tag: \"region:\"\n"));
-        all.add(server("\njetstream {", "  max_memory_store: 67108864\n", "  max_memory_store: 134217728\n", ""));
-        all.add(server("\njetstream {", "  max_file_store: 268435456\n", "  max_file_store: 536870912\n", ""));
-        all.add(server("\nleafnodes {", "  listen: \"127.0.0.1:21104\"\n", "  listen: \"127.0.0.1:21109\"\n"));
-        all.add(server(
+    private List<SettingLocation> locations() {
+        var all = new ArrayList<SettingLocation>();
+        all.add(inServerFile("", "server_name: \"a_1\"\n", "server_name: \"a_9\"\n"));
+        all.add(inServerFile("", "server_tags: [\"region:eu\"", "server_tags: [\"region:us\""));
+        all.add(inServerFile("", "listen: \"127.0.0.1:21101\"\n", "listen: \"127.0.0.1:21109\"\n"));
+        all.add(inServerFile(
+                "", "client_advertise: \"127.0.0.1:21101\"\n", "client_advertise: \"localhost:21101\"\n", ""));
+        all.add(inServerFile("", "http_port: 21103\n", "http_port: 21109\n", ""));
+        all.add(inServerFile("", "http_base_path: \"/nats\"\n", "http_base_path: \"/other\"\n", ""));
+        all.add(inServerFile("", "max_connections: 1000\n", "max_connections: 2000\n", ""));
+        all.add(inServerFile("", "max_payload: 1048576\n", "max_payload: 2097152\n", ""));
+        all.add(inServerFile("", "max_pending: 33554432\n", "max_pending: 67108864\n", ""));
+        addTlsSettings(all, "\ntls {", "");
+        addTlsSettings(all, "\ncluster {", "  ");
+        addTlsSettings(all, "\nleafnodes {", "  ");
+        addTlsSettings(all, "\ngateway {", "  ");
+        addTlsSettings(all, "\nwebsocket {", "  ");
+        // Uses a server without gateways, because their block repeats the cluster's name.
+        all.add(new SettingLocation(
+                "e_1", ConfigPart.SERVER, "\ncluster {", List.of("  name: \"EDGE\"\n", "  name: \"OTHER\"\n")));
+        all.add(inServerFile("\ncluster {", "  listen: \"127.0.0.1:21102\"\n", "  listen: \"127.0.0.1:21109\"\n"));
+        all.add(inServerFile(
+                "\ncluster {", "  advertise: \"127.0.0.1:21102\"\n", "  advertise: \"localhost:21102\"\n", ""));
+        all.add(inServerFile("\ncluster {", "    \"nats://127.0.0.1:21112\"\n", "    \"nats://127.0.0.1:21119\"\n"));
+        all.add(inServerFile("\njetstream {", "  store_dir: \"./a_1\"\n", "  store_dir: \"./other\"\n"));
+        all.add(inServerFile("\njetstream {", "  domain: \"hub\"\n", "  domain: \"other\"\n", ""));
+        all.add(inServerFile("\njetstream {", "  unique_tag: \"unique:\"\n", "  unique_tag: \"region:\"\n"));
+        all.add(inServerFile("\njetstream {", "  max_memory_store: 67108864\n", "  max_memory_store: 134217728\n", ""));
+        all.add(inServerFile("\njetstream {", "  max_file_store: 268435456\n", "  max_file_store: 536870912\n", ""));
+        all.add(inServerFile("\nleafnodes {", "  listen: \"127.0.0.1:21104\"\n", "  listen: \"127.0.0.1:21109\"\n"));
+        all.add(inServerFile(
                 "\nleafnodes {", "  advertise: \"127.0.0.1:21104\"\n", "  advertise: \"localhost:21104\"\n", ""));
-        all.add(server("\nleafnodes {", "    account: \"APP\"\n", "    account: \"BILL\"\n"));
-        all.add(server("\nleafnodes {", "  authorization {\n    account: \"APP\"\n  }\n", ""));
-        all.add(server("\ngateway {", "  listen: \"127.0.0.1:21105\"\n", "  listen: \"127.0.0.1:21109\"\n"));
-        all.add(server("\ngateway {", "  advertise: \"127.0.0.1:21105\"\n", "  advertise: \"localhost:21105\"\n", ""));
-        all.add(server("\ngateway {", "  reject_unknown_cluster: true\n", "  reject_unknown_cluster: false\n", ""));
-        all.add(server("\ngateway {", "        \"nats://127.0.0.1:21125\"\n", "        \"nats://127.0.0.1:21129\"\n"));
-        all.add(server(
+        all.add(inServerFile("\nleafnodes {", "    account: \"APP\"\n", "    account: \"BILL\"\n"));
+        all.add(inServerFile("\nleafnodes {", "  authorization {\n    account: \"APP\"\n  }\n", ""));
+        all.add(inServerFile("\ngateway {", "  listen: \"127.0.0.1:21105\"\n", "  listen: \"127.0.0.1:21109\"\n"));
+        all.add(inServerFile(
+                "\ngateway {", "  advertise: \"127.0.0.1:21105\"\n", "  advertise: \"localhost:21105\"\n", ""));
+        all.add(inServerFile(
+                "\ngateway {", "  reject_unknown_cluster: true\n", "  reject_unknown_cluster: false\n", ""));
+        all.add(inServerFile(
+                "\ngateway {", "        \"nats://127.0.0.1:21125\"\n", "        \"nats://127.0.0.1:21129\"\n"));
+        all.add(inServerFile(
                 "\ngateway {",
                 "  gateways: [\n",
                 "  gateways: [\n    { name: \"THIRD\", urls: [\"nats://127.0.0.1:21128\"] }\n"));
-        all.add(server("\nwebsocket {", "  listen: \"127.0.0.1:21106\"\n", "  listen: \"127.0.0.1:21109\"\n"));
-        all.add(server(
+        all.add(inServerFile("\nwebsocket {", "  listen: \"127.0.0.1:21106\"\n", "  listen: \"127.0.0.1:21109\"\n"));
+        all.add(inServerFile(
                 "\nwebsocket {", "  advertise: \"127.0.0.1:21106\"\n", "  advertise: \"localhost:21106\"\n", ""));
         for (String block : List.of("jetstream", "leafnodes", "gateway", "websocket")) {
-            String text = block(text("ALL/servers/a_1.conf"), "\n" + block + " {", "");
-            all.add(server("", text, ""));
+            String text = extractBlock(compiledFile("ALL/servers/a_1.conf"), "\n" + block + " {", "");
+            all.add(inServerFile("", text, ""));
         }
-        accounts(all);
-        remotes(all);
-        free(all);
+        addAccountSettings(all);
+        addLeafRemotes(all);
+        addExtraSettings(all);
         return all;
     }
 
-    private void tls(List<Place> all, String section, String indent) {
-        String text = text("ALL/servers/a_1.conf");
-        String whole =
-                block(text.substring(text.indexOf(section) + (indent.isEmpty() ? 1 : 0)), indent + "tls {", indent);
-        all.add(server(section, whole, section.contains("websocket") ? "  no_tls: true\n" : ""));
-        String in = indent + "  ";
-        all.add(server(section, in + "cert_file: \"tls/a.crt\"\n", in + "cert_file: \"tls/b.crt\"\n"));
-        all.add(server(section, in + "key_file: \"tls/a.key\"\n", in + "key_file: \"tls/b.key\"\n"));
-        all.add(server(section, in + "ca_file: \"tls/ca.crt\"\n", in + "ca_file: \"tls/cb.crt\"\n", ""));
-        all.add(server(section, in + "timeout: 3\n", in + "timeout: 4\n", ""));
+    private void addTlsSettings(List<SettingLocation> all, String section, String indent) {
+        String text = compiledFile("ALL/servers/a_1.conf");
+        String tlsBlock = extractBlock(
+                text.substring(text.indexOf(section) + (indent.isEmpty() ? 1 : 0)), indent + "tls {", indent);
+        all.add(inServerFile(section, tlsBlock, section.contains("websocket") ? "  no_tls: true\n" : ""));
+        String innerIndent = indent + "  ";
+        all.add(inServerFile(
+                section, innerIndent + "cert_file: \"tls/a.crt\"\n", innerIndent + "cert_file: \"tls/b.crt\"\n"));
+        all.add(inServerFile(
+                section, innerIndent + "key_file: \"tls/a.key\"\n", innerIndent + "key_file: \"tls/b.key\"\n"));
+        all.add(inServerFile(
+                section, innerIndent + "ca_file: \"tls/ca.crt\"\n", innerIndent + "ca_file: \"tls/cb.crt\"\n", ""));
+        all.add(inServerFile(section, innerIndent + "timeout: 3\n", innerIndent + "timeout: 4\n", ""));
         if (!section.contains("cluster") && !section.contains("gateway")) {
-            all.add(added(section, in + "timeout: 3\n", in + "verify: true\n", in + "verify: false\n"));
-            all.add(added(
-                    section, in + "timeout: 3\n", in + "handshake_first: true\n", in + "handshake_first: false\n"));
+            all.add(addedAfter(
+                    section,
+                    innerIndent + "timeout: 3\n",
+                    innerIndent + "verify: true\n",
+                    innerIndent + "verify: false\n"));
+            all.add(addedAfter(
+                    section,
+                    innerIndent + "timeout: 3\n",
+                    innerIndent + "handshake_first: true\n",
+                    innerIndent + "handshake_first: false\n"));
         }
         if (indent.isEmpty() || section.contains("websocket")) {
-            all.add(added(section, in + "timeout: 3\n", in + "verify_and_map: true\n", in + "verify_and_map: false\n"));
+            all.add(addedAfter(
+                    section,
+                    innerIndent + "timeout: 3\n",
+                    innerIndent + "verify_and_map: true\n",
+                    innerIndent + "verify_and_map: false\n"));
         }
     }
 
-    private void accounts(List<Place> all) {
+    private void addAccountSettings(List<SettingLocation> all) {
         String app = "\"APP\" {";
-        String text = text("ALL/accounts.conf");
-        all.add(account(app, block(text, "    default_permissions {", "    "), ""));
-        all.add(account(app, block(text, "        permissions {", "        "), ""));
-        all.add(account("", "system_account: \"SYS\"\n", "system_account: \"BILL\"\n", ""));
-        all.add(account("", "no_auth_user: \"bill\"\n", "no_auth_user: \"edge\"\n", ""));
-        all.add(account(
+        String text = compiledFile("ALL/accounts.conf");
+        all.add(inAccountsFile(app, extractBlock(text, "    default_permissions {", "    "), ""));
+        all.add(inAccountsFile(app, extractBlock(text, "        permissions {", "        "), ""));
+        all.add(inAccountsFile("", "system_account: \"SYS\"\n", "system_account: \"BILL\"\n", ""));
+        all.add(inAccountsFile("", "no_auth_user: \"bill\"\n", "no_auth_user: \"edge\"\n", ""));
+        all.add(inAccountsFile(
                 "accounts {",
                 "accounts {\n",
                 "accounts {\n  \"NEW\" { users: [ { user: \"new\", password: $APP_PASSWORD } ] }\n"));
-        all.add(account(app, "      max_memory: 8388608\n", "      max_memory: 16777216\n", ""));
-        all.add(account(app, "      max_file: 67108864\n", "      max_file: 134217728\n", ""));
-        all.add(account(app, "      max_streams: 10\n", "      max_streams: 20\n", ""));
-        all.add(account(app, "      max_consumers: 100\n", "      max_consumers: 200\n", ""));
-        all.add(account("\"BILL\" {", "    jetstream: enabled\n", "    jetstream { max_file: 1048576 }\n", ""));
-        all.add(account(app, "    users: [\n", "    users: [\n      { user: \"more\", password: $APP_PASSWORD }\n"));
-        all.add(account(app, "        password: $APP_PASSWORD\n", "        password: $ADMIN_PASSWORD\n"));
-        all.add(account(app, "          allow: [\"app.>\"]\n", "          allow: [\"more.>\"]\n", ""));
-        all.add(account(app, "          deny: [\"app.no\"]\n", "          deny: [\"app.more\"]\n", ""));
-        all.add(account(app, "          allow: [\">\"]\n", "          allow: [\"more.>\"]\n", ""));
-        all.add(account(app, "          deny: [\"app.off\"]\n", "          deny: [\"app.more\"]\n", ""));
-        all.add(account(app, "        allow_responses: true\n", "        allow_responses: false\n", ""));
-        all.add(account(app, "        deny: [\"no.>\"]\n", "        deny: [\"more.>\"]\n"));
-        all.add(account(app, "{ stream: \"status.>\" }\n", "{ stream: \"status.>\" }\n      { stream: \"more.>\" }\n"));
-        all.add(account("\"BILL\" {", ", to: \"from.app.>\"", ", to: \"from.more.>\"", ""));
+        all.add(inAccountsFile(app, "      max_memory: 8388608\n", "      max_memory: 16777216\n", ""));
+        all.add(inAccountsFile(app, "      max_file: 67108864\n", "      max_file: 134217728\n", ""));
+        all.add(inAccountsFile(app, "      max_streams: 10\n", "      max_streams: 20\n", ""));
+        all.add(inAccountsFile(app, "      max_consumers: 100\n", "      max_consumers: 200\n", ""));
+        all.add(inAccountsFile("\"BILL\" {", "    jetstream: enabled\n", "    jetstream { max_file: 1048576 }\n", ""));
+        all.add(inAccountsFile(
+                app, "    users: [\n", "    users: [\n      { user: \"more\", password: $APP_PASSWORD }\n"));
+        all.add(inAccountsFile(app, "        password: $APP_PASSWORD\n", "        password: $ADMIN_PASSWORD\n"));
+        all.add(inAccountsFile(app, "          allow: [\"app.>\"]\n", "          allow: [\"more.>\"]\n", ""));
+        all.add(inAccountsFile(app, "          deny: [\"app.no\"]\n", "          deny: [\"app.more\"]\n", ""));
+        all.add(inAccountsFile(app, "          allow: [\">\"]\n", "          allow: [\"more.>\"]\n", ""));
+        all.add(inAccountsFile(app, "          deny: [\"app.off\"]\n", "          deny: [\"app.more\"]\n", ""));
+        all.add(inAccountsFile(app, "        allow_responses: true\n", "        allow_responses: false\n", ""));
+        all.add(inAccountsFile(app, "        deny: [\"no.>\"]\n", "        deny: [\"more.>\"]\n"));
+        all.add(inAccountsFile(
+                app, "{ stream: \"status.>\" }\n", "{ stream: \"status.>\" }\n      { stream: \"more.>\" }\n"));
+        all.add(inAccountsFile("\"BILL\" {", ", to: \"from.app.>\"", ", to: \"from.more.>\"", ""));
     }
 
-    /** The connections of a leaf cluster, whose addresses change with each server of the backbone. */
-    private void remotes(List<Place> all) {
+    /** Adds the remotes of a leaf cluster, whose URLs change with each server of the backbone. */
+    private void addLeafRemotes(List<SettingLocation> all) {
         String section = "\nleafnodes {";
-        String text = text("ALL/leafs/EDGE/servers/e_1.conf");
+        String text = compiledFile("ALL/leafs/EDGE/servers/e_1.conf");
         int from = text.indexOf("  remotes: [\n");
-        all.add(new Place("e_1", false, section, List.of(text.substring(from, text.indexOf("\n  ]\n", from) + 5), "")));
-        String url = "        \"nats-leaf://127.0.0.1:21114\"\n";
-        all.add(new Place("e_1", false, section, List.of(url, url.replace("21114", "21119"), "")));
-        all.add(new Place(
+        all.add(new SettingLocation(
                 "e_1",
-                false,
+                ConfigPart.SERVER,
+                section,
+                List.of(text.substring(from, text.indexOf("\n  ]\n", from) + 5), "")));
+        String url = "        \"nats-leaf://127.0.0.1:21114\"\n";
+        all.add(new SettingLocation(
+                "e_1", ConfigPart.SERVER, section, List.of(url, url.replace("21114", "21119"), "")));
+        all.add(new SettingLocation(
+                "e_1",
+                ConfigPart.SERVER,
                 section,
                 List.of(
                         "  remotes: [\n",
                         "  remotes: [\n    { urls: [\"nats-leaf://127.0.0.1:21119\"], account: \"BILL\" }\n")));
-        all.add(new Place(
+        all.add(new SettingLocation(
                 "e_1",
-                false,
+                ConfigPart.SERVER,
                 section,
                 List.of(
                         "      account: \"APP\"\n",
                         "      account: \"APP\"\n      tls { ca_file: \"tls/ca.crt\" }\n")));
     }
 
-    /** Settings that a topology can give under {@code extra}. */
-    private static void free(List<Place> all) {
+    /** Adds the settings that a topology can have under {@code extra}. */
+    private static void addExtraSettings(List<SettingLocation> all) {
         String top = "max_pending: 33554432\n";
         for (String setting : List.of(
                 "debug: true|false",
@@ -351,9 +387,9 @@ final class ReloadTableIT {
                 "server_metadata: { a: \"b\" }",
                 "feature_flags: { js_raft_delete_range: false }",
                 "mqtt: { listen: \"127.0.0.1:21107\", tls: { cert_file: \"tls/a.crt\", key_file: \"tls/a.key\" } }")) {
-            all.add(added("", top, forms(setting, "")));
+            all.add(addedAfter("", top, parseAlternatives(setting, "")));
         }
-        inside(
+        addBlockSettings(
                 all,
                 "cluster",
                 "  name: \"ALL\"\n",
@@ -363,7 +399,7 @@ final class ReloadTableIT {
                 "accounts: [\"APP\"]|[\"BILL\"]",
                 "ping_interval: \"20s\"|\"30s\"",
                 "connect_retries: 5|6");
-        inside(
+        addBlockSettings(
                 all,
                 "jetstream",
                 "  store_dir: \"./a_1\"\n",
@@ -375,7 +411,7 @@ final class ReloadTableIT {
                 "max_buffered_size: 67108864|134217728",
                 "limits: { max_ack_pending: 1000 }",
                 "meta_compact: 100|200");
-        inside(
+        addBlockSettings(
                 all,
                 "leafnodes",
                 "  advertise: \"127.0.0.1:21104\"\n",
@@ -383,8 +419,8 @@ final class ReloadTableIT {
                 "compression: \"s2_fast\"|\"s2_best\"",
                 "min_version: \"2.9.0\"|\"2.9.1\"",
                 "isolate_leafnode_interest: true|false");
-        inside(all, "gateway", "  advertise: \"127.0.0.1:21105\"\n", "connect_retries: 5|6");
-        inside(
+        addBlockSettings(all, "gateway", "  advertise: \"127.0.0.1:21105\"\n", "connect_retries: 5|6");
+        addBlockSettings(
                 all,
                 "websocket",
                 "  advertise: \"127.0.0.1:21106\"\n",
@@ -393,80 +429,82 @@ final class ReloadTableIT {
                 "handshake_timeout: \"2s\"|\"3s\"");
     }
 
-    private static void inside(List<Place> all, String block, String anchor, String... settings) {
+    private static void addBlockSettings(List<SettingLocation> all, String block, String anchor, String... settings) {
         for (String setting : settings) {
-            all.add(added("\n" + block + " {", anchor, forms(setting, "  ")));
+            all.add(addedAfter("\n" + block + " {", anchor, parseAlternatives(setting, "  ")));
         }
     }
 
-    private static String[] forms(String setting, String indent) {
+    private static String[] parseAlternatives(String setting, String indent) {
         String name = setting.substring(0, setting.indexOf(' ') + 1);
         return Arrays.stream(setting.substring(name.length()).split("\\|", -1))
                 .map(v -> indent + name + v + "\n")
                 .toArray(String[]::new);
     }
 
-    private static Place server(String section, String... forms) {
-        return new Place("a_1", false, section, List.of(forms));
+    private static SettingLocation inServerFile(String section, String... forms) {
+        return new SettingLocation("a_1", ConfigPart.SERVER, section, List.of(forms));
     }
 
-    private static Place account(String section, String... forms) {
-        return new Place("a_1", true, section, List.of(forms));
+    private static SettingLocation inAccountsFile(String section, String... forms) {
+        return new SettingLocation("a_1", ConfigPart.ACCOUNTS, section, List.of(forms));
     }
 
-    private static Place added(String section, String anchor, String... lines) {
+    private static SettingLocation addedAfter(String section, String anchor, String... lines) {
         var forms = new ArrayList<>(List.of(anchor));
         Arrays.stream(lines).map(l -> anchor + l).forEach(forms::add);
-        return new Place("a_1", false, section, forms);
+        return new SettingLocation("a_1", ConfigPart.SERVER, section, forms);
     }
 
-    /** A block from its first line to its closing brace. */
-    private static String block(String text, String first, String indent) {
+    /** Returns a block from its first line to its closing brace. */
+    private static String extractBlock(String text, String first, String indent) {
         int from = text.indexOf(first);
         assertThat(from).as(first).isNotNegative();
         return text.substring(from, text.indexOf("\n" + indent + "}\n", from) + indent.length() + 3);
     }
 
-    /** A server of one release, started anew after each change that it took. */
-    private static final class Asked implements AutoCloseable {
+    /** A server of one version, which is restarted after each change that it accepts. */
+    private static final class ReloadedServer implements AutoCloseable {
         private final Path binary;
         private final Path home;
         private @Nullable RealServer server;
-        private List<String> running = List.of();
-        private final Map<Path, Integer> read = new HashMap<>();
+        private List<String> loadedFiles = List.of();
+        private final Map<Path, Integer> logOffsets = new HashMap<>();
 
-        Asked(Path binary, Path home) {
+        ReloadedServer(Path binary, Path home) {
             this.binary = binary;
             this.home = home;
         }
 
-        String answer(Change change) throws IOException, InterruptedException {
-            if (!running.equals(change.before) && !started(change)) {
+        String reload(Change change) throws IOException, InterruptedException {
+            if (!loadedFiles.equals(change.before) && !tryStart(change)) {
                 return ReloadTable.ABSENT;
             }
             RealServer asked = Objects.requireNonNull(server);
-            write(home, change.server, change.after);
+            writeConfigs(home, change.server, change.after);
             for (Path log : logs()) {
-                read.put(log, Files.readString(log).length());
+                logOffsets.put(log, Files.readString(log).length());
             }
             new ProcessBuilder("kill", "-HUP", Long.toString(asked.pid()))
                     .start()
                     .waitFor();
             await().pollInterval(Duration.ofMillis(10))
-                    .atMost(LIMIT)
-                    .until(() -> !asked.alive() || ANSWER.matcher(news()).find());
-            Matcher answer = ANSWER.matcher(news());
+                    .atMost(TIMEOUT)
+                    .until(() -> !asked.isAlive()
+                            || RELOAD_RESULT.matcher(readNewLogOutput()).find());
+            Matcher answer = RELOAD_RESULT.matcher(readNewLogOutput());
             if (!answer.find()) {
-                running = List.of();
+                loadedFiles = List.of();
                 return ReloadTable.CRASH + " "
-                        + news().lines()
+                        + readNewLogOutput()
+                                .lines()
                                 .filter(l -> l.startsWith("panic: "))
                                 .findFirst()
                                 .orElseThrow();
             }
             String reason = answer.group(1);
             if (reason == null) {
-                running = List.of();
+                loadedFiles = List.of();
                 return ReloadTable.RELOAD;
             }
             if (reason.contains("unknown field") || reason.contains("error parsing")) {
@@ -478,15 +516,15 @@ final class ReloadTableIT {
                             .strip();
         }
 
-        private String news() throws IOException {
+        private String readNewLogOutput() throws IOException {
             var text = new StringBuilder();
             for (Path log : logs()) {
-                text.append(Files.readString(log).substring(read.getOrDefault(log, 0)));
+                text.append(Files.readString(log).substring(logOffsets.getOrDefault(log, 0)));
             }
             return text.toString();
         }
 
-        /** Where the server writes: one of the settings is its log. */
+        /** Returns all log files, since {@code log_file} is one of the changed settings. */
         private List<Path> logs() {
             return Stream.of("a_1.log", "e_1.log", "a.log", "b.log")
                     .map(home::resolve)
@@ -494,30 +532,36 @@ final class ReloadTableIT {
                     .toList();
         }
 
-        private boolean started(Change change) throws IOException {
+        private boolean tryStart(Change change) throws IOException {
             close();
-            write(home, change.server, change.before);
+            writeConfigs(home, change.server, change.before);
             RealServer fresh = RealServer.start(binary, home, "servers/" + change.server + ".conf", home, ENVIRONMENT);
             server = fresh;
             await().pollInterval(Duration.ofMillis(10))
-                    .atMost(LIMIT)
-                    .until(() -> !fresh.alive() || news().contains("Server is ready"));
-            assertThat(fresh.alive() || !change.compiled)
+                    .atMost(TIMEOUT)
+                    .until(() -> !fresh.isAlive() || readNewLogOutput().contains("Server is ready"));
+            assertThat(fresh.isAlive() || !change.compiled)
                     .as("%s takes the compiled files: %s", binary, fresh.log())
                     .isTrue();
-            running = fresh.alive() ? change.before : List.of();
-            return fresh.alive();
+            loadedFiles = fresh.isAlive() ? change.before : List.of();
+            return fresh.isAlive();
         }
 
         @Override
         public void close() throws IOException {
             if (server != null) {
                 server.close();
-                read.clear();
+                logOffsets.clear();
                 for (Path log : logs()) {
                     Files.delete(log);
                 }
             }
         }
+    }
+
+    /** The file in which a setting is. */
+    private enum ConfigPart {
+        SERVER,
+        ACCOUNTS
     }
 }

@@ -34,18 +34,19 @@ final class SettingValuesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.15.4"})
-    void whatTheTableRefusesTheServerRefuses(String release, @TempDir Path home) throws IOException {
+    void everyValueThatStretchcRejectsIsRejectedByTheServer(String version, @TempDir Path home) throws IOException {
         var accepted = new ArrayList<String>();
         for (String block : BLOCKS) {
             for (String name :
-                    KnownSettings.names(block, ServerVersion.parse(release).orElseThrow())) {
+                    KnownSettings.names(block, ServerVersion.parse(version).orElseThrow())) {
                 for (Map.Entry<String, Setting> value : VALUES.entrySet()) {
                     String setting = name + ": " + value.getKey();
                     String text = block.equals(KnownSettings.TOP) ? setting : block + " { " + setting + " }";
                     if (ValueType.of(block, name)
                                     .filter(type -> !type.accepts(value.getValue()))
                                     .isPresent()
-                            && !refusedAtItsLine(release, Files.writeString(home.resolve("one.conf"), text + "\n"))) {
+                            && !isRejectedAtItsLine(
+                                    version, Files.writeString(home.resolve("one.conf"), text + "\n"))) {
                         accepted.add(text);
                     }
                 }
@@ -56,9 +57,9 @@ final class SettingValuesIT {
     }
 
     /** An incomplete block fails as well, but only a wrong value is reported with its line. */
-    private static boolean refusedAtItsLine(String release, Path file) {
+    private static boolean isRejectedAtItsLine(String version, Path file) {
         ProcessResult check =
-                ProcessRunner.run(Duration.ofMinutes(1), Binaries.of(release).toString(), "-t", "-c", file.toString());
+                ProcessRunner.run(Duration.ofMinutes(1), Binaries.of(version).toString(), "-t", "-c", file.toString());
         return !check.ok() && check.err().contains(file + ":1:");
     }
 }

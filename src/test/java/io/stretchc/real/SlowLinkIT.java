@@ -17,12 +17,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A healthy cluster, seen over links that carry little: what does not arrive is unknown, and never gone. */
+/**
+ * Observes a healthy cluster over slow and breaking links. What does not arrive must count as unknown, never as
+ * missing.
+ */
 @Tag("long")
 final class SlowLinkIT {
     private static final Map<String, String> SECRETS = Map.of("SLOW_PASSWORD", "secret");
-    private static final int SERVER = 16370;
-    private static final int LINK = 16379;
+    private static final int SERVER_PORT = 16370;
+    private static final int LINK_PORT = 16379;
 
     @TempDir
     private Path home = Path.of("");
@@ -30,10 +33,10 @@ final class SlowLinkIT {
     private Path out = Path.of("");
     private @Nullable RealCluster cluster;
 
-    /** Servers announce the link to clients, so that no connection goes around it. */
+    /** The servers advertise the link's address, so that no connection bypasses it. */
     @BeforeEach
     void compile() throws Exception {
-        out = Compiled.text("slow.yaml", """
+        out = CompiledTopologies.compileText("slow.yaml", """
                 format: 1
                 cluster: { name: SLOW, server_version: 2.12.15 }
                 defaults:
@@ -69,11 +72,11 @@ final class SlowLinkIT {
     private void boot(int streams, int padding) throws Exception {
         RealCluster booted = RealCluster.boot(Binaries.of("2.12.15"), out.resolve("SLOW"), home, SECRETS);
         cluster = booted;
-        try (var view = SystemView.connect(RealCluster.client("nats://127.0.0.1:" + SERVER)
+        try (var view = SystemView.connect(RealCluster.clientOptions("nats://127.0.0.1:" + SERVER_PORT)
                         .userInfo("sys", "secret")
                         .ignoreDiscoveredServers()
                         .build());
-                var user = Client.connect(RealCluster.client("nats://127.0.0.1:" + SERVER)
+                var user = TestClient.connect(RealCluster.clientOptions("nats://127.0.0.1:" + SERVER_PORT)
                         .userInfo("app", "secret")
                         .ignoreDiscoveredServers()
                         .build())) {
@@ -81,7 +84,7 @@ final class SlowLinkIT {
             var random = new Random(1);
             for (int i = 0; i < streams; i++) {
                 var pad = new byte[padding];
-                random.nextBytes(pad); // it cannot be compressed
+                random.nextBytes(pad); // Random bytes cannot be compressed.
                 user.connection()
                         .jetStreamManagement()
                         .addStream(StreamConfiguration.builder()
@@ -94,44 +97,44 @@ final class SlowLinkIT {
         }
     }
 
-    private Stretchc status() {
-        return Stretchc.run(
-                SECRETS, "status", home.resolve("slow.yaml").toString(), "--server", "nats://127.0.0.1:" + LINK);
+    private CommandRun status() {
+        return CommandRun.run(
+                SECRETS, "status", home.resolve("slow.yaml").toString(), "--server", "nats://127.0.0.1:" + LINK_PORT);
     }
 
-    /** The answers take longer than the library waits for pings; 3 MB in all. */
+    /** The responses, 3 MB in all, take longer than the client library waits for a pong. */
     @Test
-    void aLargeAnswerOverASlowLinkIsAwaited() throws Exception {
+    void statusWaitsForLargeResponsesOverASlowLink() throws Exception {
         boot(20, 50_000);
-        try (var link = NarrowLink.slow(LINK, SERVER, 3)) {
+        try (var link = ThrottledLink.slow(LINK_PORT, SERVER_PORT, 3)) {
             await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> {
-                Stretchc seen = status();
+                CommandRun status = status();
 
-                assertThat(seen.out()).as(seen.err()).contains("healthy: 3 of 3", "all 20 streams");
+                assertThat(status.out()).as(status.err()).contains("healthy: 3 of 3", "all 20 streams");
             });
             assertThat(link.connections()).isPositive();
         }
     }
 
-    /** As with a low {@code max_pending}, or a link that breaks under load. */
+    /** Connections break like this with a low {@code max_pending}, or on an overloaded link. */
     @Test
-    void aConnectionThatBreaksUnderEachAnswerMakesNothingMissing() throws Exception {
+    void aConnectionThatKeepsBreakingReportsNothingAsMissing() throws Exception {
         boot(10, 50_000);
-        try (var link = NarrowLink.breaking(LINK, SERVER, 200_000)) {
-            Stretchc seen = status();
+        try (var link = ThrottledLink.breaking(LINK_PORT, SERVER_PORT, 200_000)) {
+            CommandRun status = status();
 
-            assertThat(seen.out())
-                    .as(seen.err())
+            assertThat(status.out())
+                    .as(status.err())
                     .contains("not fully seen: `s_1`, `s_2`, `s_3` run", "the connection broke twice")
                     .doesNotContain("no copy", "nats stream rm", "stretchc plan", "does not answer");
             for (String plan : List.of("converge", "home")) {
-                Stretchc refused = Stretchc.run(
+                CommandRun refused = CommandRun.run(
                         SECRETS,
                         "plan",
                         plan,
                         home.resolve("slow.yaml").toString(),
                         "--server",
-                        "nats://127.0.0.1:" + LINK);
+                        "nats://127.0.0.1:" + LINK_PORT);
                 assertThat(refused.code()).as(refused.toString()).isEqualTo(4);
             }
             assertThat(link.connections()).isGreaterThan(3);

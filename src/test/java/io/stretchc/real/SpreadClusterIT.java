@@ -20,15 +20,15 @@ final class SpreadClusterIT {
     void precomputedTagsPutEveryStreamIntoThreeRegionsAndThreeZones(String version, @TempDir Path home)
             throws Exception {
         var members = List.of("us_a", "us_b", "us_c", "eu_a", "eu_b", "eu_c", "ap_a", "ap_b", "ap_c");
-        var admin = RealCluster.client("nats://127.0.0.1:4420").userInfo("admin", "stretch");
-        var user = RealCluster.client("nats://127.0.0.1:4420").userInfo("app", "stretch");
+        var admin = RealCluster.clientOptions("nats://127.0.0.1:4420").userInfo("admin", "stretch");
+        var user = RealCluster.clientOptions("nats://127.0.0.1:4420").userInfo("app", "stretch");
         try (var cluster = RealCluster.boot(Binaries.of(version), Path.of("out/GLOBE"), home);
                 var view = SystemView.connect(admin.build());
-                var client = Client.connect(user.build())) {
+                var client = TestClient.connect(user.build())) {
             cluster.awaitMetaGroup(view, members);
 
             for (String tag : List.of("cross:1", "cross:2", "cross:3")) {
-                List<String> servers = Streams.place(client, tag.replace(':', '_'), tag);
+                List<String> servers = TestStreams.createReplicated(client, tag.replace(':', '_'), tag);
                 assertThat(servers)
                         .extracting(s -> s.substring(0, 2))
                         .as("regions of " + tag)
@@ -43,14 +43,15 @@ final class SpreadClusterIT {
 
     @Test
     void theLossOfAnyOneOfThreeSitesLeavesTheMetaGroupWithALeader(@TempDir Path home) throws Exception {
-        var admin = RealCluster.client("nats://127.0.0.1:4322", "nats://127.0.0.1:4323")
+        var admin = RealCluster.clientOptions("nats://127.0.0.1:4322", "nats://127.0.0.1:4323")
                 .userInfo("admin", "stretch");
-        var user = RealCluster.client("nats://127.0.0.1:4322").userInfo("app", "stretch");
+        var user = RealCluster.clientOptions("nats://127.0.0.1:4322").userInfo("app", "stretch");
         try (var cluster = RealCluster.boot(Binaries.of("2.12.15"), Path.of("out/TRIAD"), home);
                 var view = SystemView.connect(admin.build());
-                var client = Client.connect(user.build())) {
+                var client = TestClient.connect(user.build())) {
             cluster.awaitMetaGroup(view, List.of("east_1", "east_2", "west_1", "west_2", "witness_1"));
-            assertThat(Streams.place(client, "before", "spread:1")).containsExactly("east_1", "west_1", "witness_1");
+            assertThat(TestStreams.createReplicated(client, "before", "spread:1"))
+                    .containsExactly("east_1", "west_1", "witness_1");
 
             cluster.kill("east_1");
             cluster.kill("east_2");

@@ -16,45 +16,47 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the commands say of a real cluster in health and after the loss of a site. */
+/**
+ * Runs {@code status}, {@code verify} and {@code ok-to-stop} on a real cluster, before and after the loss of a site.
+ */
 final class StatusIT {
     private static final int PORTS = 170;
 
     @ParameterizedTest
     @ValueSource(strings = "2.15.1")
     @Tag("long")
-    void namesTheStateOfARealCluster(String version, @TempDir Path home) throws Exception {
+    void statusFollowsAClusterThroughASiteLossAndARescue(String version, @TempDir Path home) throws Exception {
         try (var observed = ObservedCluster.boot(version, home, PORTS);
-                var view = SystemView.connect(ObservedCluster.client(PORTS)
+                var view = SystemView.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("admin", "stretch")
                         .build());
-                var user = Client.connect(ObservedCluster.client(PORTS)
+                var user = TestClient.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("acc1", "stretch")
                         .build())) {
-            observed.cluster().awaitMetaGroup(view, ObservedCluster.SIX);
-            Streams.place(user, "foo", "ha:1");
+            observed.cluster().awaitMetaGroup(view, ObservedCluster.SERVERS);
+            TestStreams.createReplicated(user, "foo", "ha:1");
             String topology = observed.topology().toString();
 
             await().untilAsserted(() -> {
-                Stretchc healthy = status(topology, "--exit-code");
+                CommandRun healthy = status(topology, "--exit-code");
                 assertThat(healthy.out()).contains("healthy: 6 of 6 servers answer");
                 assertThat(healthy.code()).isZero();
             });
 
-            Stretchc stop = stop(topology, "us_1");
+            CommandRun stop = okToStop(topology, "us_1");
             assertThat(stop.out()).startsWith("yes: `us_1` can be stopped now");
             assertThat(stop.code()).isZero();
-            Stretchc two = stop(topology, "us_1", "us_2");
+            CommandRun two = okToStop(topology, "us_1", "us_2");
             assertThat(two.out()).contains("The stream `foo` of `acc1` would keep 1 of 3 members");
             assertThat(two.code()).isEqualTo(3);
-            assertThat(stop(topology, "us_1", "--then").code()).isZero();
+            assertThat(okToStop(topology, "us_1", "--then").code()).isZero();
             assertThat(run("simulate", topology, "--live", "--lose", "us_1,us_2")
                             .out())
                     .contains("foo of acc1  no quorum, 1 of 3 left");
 
-            String declared = declare(version, observed.topology());
+            String declared = declareVersion(version, observed.topology());
             Path before = home.resolve("before.json");
-            verifies(declared, view, user);
+            awaitVerified(declared, view, user);
             assertThat(run("observe", topology, "-o", before.toString()).code()).isZero();
             assertThat(run("verify", declared, "--since", before.toString()).out())
                     .contains("holds   IV302", "holds   IV303");
@@ -62,34 +64,35 @@ final class StatusIT {
             for (String name : List.of("us_1", "us_2", "us_3")) {
                 observed.cluster().kill(name);
             }
-            Stretchc lost = status(topology);
+            CommandRun lost = status(topology);
             assertThat(lost.code()).isZero();
             assertThat(lost.out())
                     .contains("no meta quorum: 3 of 6 members answer, 4 are needed")
                     .contains("us    0 of 3  preferred for the meta leader, no server answers")
                     .contains("stretchc plan --lost us " + topology);
             assertThat(status(topology, "--exit-code").code()).isEqualTo(3);
-            assertThat(stop(topology, "emea_1").out()).contains("The meta group has no leader.");
-            Stretchc broken = run("verify", declared, "--since", before.toString());
+            assertThat(okToStop(topology, "emea_1").out()).contains("The meta group has no leader.");
+            CommandRun broken = run("verify", declared, "--since", before.toString());
             assertThat(broken.code()).isEqualTo(3);
             assertThat(broken.out())
                     .contains("broken  IV106", "These servers did not answer: `us_1`, `us_2`, `us_3`.")
                     .contains("broken  IV204", "1 of 3 replicas answers (`emea_1` with 0 messages), 2 are needed")
                     .contains("holds   IV302");
 
-            forced(version, observed, view);
+            assertStateAfterForcedQuorum(version, observed, view);
         }
     }
 
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27"})
-    void soItDoesWhereAnArbiterHelps(String version, @TempDir Path home) throws Exception {
-        namesTheStateOfARealCluster(version, home);
+    void statusFollowsAClusterThroughASiteLossAndAnArbiterStart(String version, @TempDir Path home) throws Exception {
+        statusFollowsAClusterThroughASiteLossAndARescue(version, home);
     }
 
-    /** Quorum by the version's own means, and what the cluster is called then. */
-    private static void forced(String version, ObservedCluster observed, SystemView view) throws Exception {
+    /** Regains the quorum with a rescue or an arbiter, depending on the version, and checks the reported state. */
+    private static void assertStateAfterForcedQuorum(String version, ObservedCluster observed, SystemView view)
+            throws Exception {
         String topology = observed.topology().toString();
         boolean rescue = version.equals("2.15.1");
         if (!rescue) {
@@ -97,7 +100,7 @@ final class StatusIT {
         }
         await().pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
             if (rescue) {
-                view.ask("$JS.API.META.RESCUE", "{\"quorum_needed\":3}");
+                view.requestAll("$JS.API.META.RESCUE", "{\"quorum_needed\":3}");
             }
             assertThat(status(topology).out())
                     .contains(
@@ -109,12 +112,12 @@ final class StatusIT {
     }
 
     @Test
-    void warnsOfMixedVersions(@TempDir Path home) throws Exception {
+    void statusWarnsOfMixedVersions(@TempDir Path home) throws Exception {
         try (var observed = ObservedCluster.boot("2.10.27", home, PORTS);
-                var view = SystemView.connect(ObservedCluster.client(PORTS)
+                var view = SystemView.connect(ObservedCluster.clientOptions(PORTS)
                         .userInfo("admin", "stretch")
                         .build())) {
-            observed.cluster().awaitMetaGroup(view, ObservedCluster.SIX);
+            observed.cluster().awaitMetaGroup(view, ObservedCluster.SERVERS);
             observed.cluster().kill("us_3");
             Path compiled = home.resolve("out/STRETCH");
             try (var newer = RealServer.start(Binaries.of("2.12.15"), compiled, "servers/us_3.conf", home, Map.of())) {
@@ -122,27 +125,29 @@ final class StatusIT {
                                 status(observed.topology().toString()).out())
                         .contains("6 of 6 servers answer")
                         .contains("these servers run others: `us_3 2.12.15`."));
-                assertThat(newer.alive()).isTrue();
+                assertThat(newer.isAlive()).isTrue();
                 assertThat(run("verify", observed.topology().toString()).out())
                         .contains("broken  IV107", "`us_3 2.12.15`");
             }
         }
     }
 
-    /** The same topology, declared to run what it runs. */
-    private static String declare(String version, Path topology) throws IOException {
+    /** Writes a copy of the topology that declares the running version. */
+    private static String declareVersion(String version, Path topology) throws IOException {
         Path other = topology.resolveSibling("declared.yaml");
         Files.writeString(
                 other, Files.readString(topology).replace("server_version: 2.10.27", "server_version: " + version));
         return other.toString();
     }
 
-    /** Asks leaders to step down until they are at home, as the first election put them anywhere. */
-    private static void verifies(String topology, SystemView view, Client user) {
+    /**
+     * Waits until {@code verify} passes. Leaders that were elected outside their preferred site are asked to step down.
+     */
+    private static void awaitVerified(String topology, SystemView view, TestClient user) {
         await().pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-            Stretchc run = run("verify", topology);
+            CommandRun run = run("verify", topology);
             if (run.out().contains("meta group: `emea_")) {
-                view.ask("$JS.API.META.LEADER.STEPDOWN", "");
+                view.requestAll("$JS.API.META.LEADER.STEPDOWN", "");
             }
             if (run.out().contains("stream acc1/foo: `emea_")) {
                 user.connection().request("$JS.API.STREAM.LEADER.STEPDOWN.foo", new byte[0], Duration.ofSeconds(5));
@@ -152,20 +157,20 @@ final class StatusIT {
         });
     }
 
-    private static Stretchc status(String topology, String... more) {
+    private static CommandRun status(String topology, String... more) {
         return run("status", topology, more);
     }
 
-    private static Stretchc stop(String topology, String... servers) {
-        var words = new ArrayList<>(List.of("ok-to-stop"));
-        words.addAll(List.of(servers));
-        words.add(topology);
-        return Stretchc.run(ObservedCluster.ENVIRONMENT, words.toArray(String[]::new));
+    private static CommandRun okToStop(String topology, String... servers) {
+        var arguments = new ArrayList<>(List.of("ok-to-stop"));
+        arguments.addAll(List.of(servers));
+        arguments.add(topology);
+        return CommandRun.run(ObservedCluster.ENVIRONMENT, arguments.toArray(String[]::new));
     }
 
-    private static Stretchc run(String command, String topology, String... more) {
-        var words = new ArrayList<>(List.of(command, topology));
-        words.addAll(List.of(more));
-        return Stretchc.run(ObservedCluster.ENVIRONMENT, words.toArray(String[]::new));
+    private static CommandRun run(String command, String topology, String... more) {
+        var arguments = new ArrayList<>(List.of(command, topology));
+        arguments.addAll(List.of(more));
+        return CommandRun.run(ObservedCluster.ENVIRONMENT, arguments.toArray(String[]::new));
     }
 }

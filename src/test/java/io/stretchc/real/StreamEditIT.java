@@ -60,21 +60,21 @@ final class StreamEditIT {
 
     private Path home;
     private RealCluster cluster;
-    private Client client;
+    private TestClient client;
     private int fileCount;
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
         home = directory;
-        Path compiled = Compiled.text("edits.yaml", TOPOLOGY.formatted(VERSION, ""), home)
+        Path compiled = CompiledTopologies.compileText("edits.yaml", TOPOLOGY.formatted(VERSION, ""), home)
                 .resolve("EDITS");
         cluster = RealCluster.boot(Binaries.of(VERSION), compiled, home, PASSWORDS);
         try (var view = SystemView.connect(
-                RealCluster.client(URL).userInfo("sys", "sys-pw").build())) {
+                RealCluster.clientOptions(URL).userInfo("sys", "sys-pw").build())) {
             cluster.awaitMetaGroup(view, cluster.names());
         }
-        client =
-                Client.connect(RealCluster.client(URL).userInfo("app", "app-pw").build());
+        client = TestClient.connect(
+                RealCluster.clientOptions(URL).userInfo("app", "app-pw").build());
         for (String origin : List.of("ORIGIN", "SECOND", "THIRD")) {
             create("{\"name\":\"%s\",\"subjects\":[\"%s.>\"]}".formatted(origin, origin));
         }
@@ -98,25 +98,25 @@ final class StreamEditIT {
         var expected = new TreeMap<String, ObjectNode>();
         for (RandomStream stream : streams) {
             create(stream.createRequest());
-            expected.put(stream.name, config(stream.name));
+            expected.put(stream.name, readConfig(stream.name));
         }
         streams.forEach(RandomStream::changeDeclaration);
         String topology =
-                topology(streams.stream().map(RandomStream::declaration).collect(Collectors.joining(",\n  ")));
+                writeTopology(streams.stream().map(RandomStream::declaration).collect(Collectors.joining(",\n  ")));
 
         String plan = plan(topology);
-        JsonNode steps = shown(plan).path("steps");
+        JsonNode steps = showAsJson(plan).path("steps");
         steps.forEach(step -> applyListedChanges(step.path("action"), expected));
         assertSucceeds(apply(plan));
 
         assertThat(steps.findValuesAsText("kind")).contains("move_stream", "scale_stream", "edit_stream");
-        expected.forEach((name, config) -> assertThat(withoutDefaults(config(name)))
+        expected.forEach((name, config) -> assertThat(withoutDefaults(readConfig(name)))
                 .as("stream %s with -Dseed=%s", name, SEED)
                 .isEqualTo(withoutDefaults(config)));
         assertThat(expected.values())
                 .allSatisfy(config -> assertThat(config.path("metadata").toString())
                         .contains("billing", "io.nats.monitor.enabled", RandomStream.SECRETS.get(1)));
-        Stretchc again = stretchc("plan", "converge", topology, "-o", newFile());
+        CommandRun again = stretchc("plan", "converge", topology, "-o", newFile());
         assertThat(again.out() + again.err()).doesNotContain("edit-APP", "move-APP", "scale-APP");
         assertSucceeds(stretchc("drift", topology));
         String output = Files.readString(Path.of(plan))
@@ -128,30 +128,31 @@ final class StreamEditIT {
     @Test
     void aValueChangedAfterThePlanIsRefusedAndOneAtItsTargetIsNot() throws IOException {
         create("{\"name\":\"STALE\",\"max_bytes\":1000,\"max_msgs\":10}");
-        String plan = plan(topology("{ name: STALE, account: APP, max_bytes: 2000, max_msgs: 20, replicas: 3 }"));
+        String plan = plan(writeTopology("{ name: STALE, account: APP, max_bytes: 2000, max_msgs: 20, replicas: 3 }"));
 
-        update(config("STALE").put("max_bytes", 5000));
+        update(readConfig("STALE").put("max_bytes", 5000));
         assertRefused(apply(plan), "`max_bytes` is `5000`");
-        assertThat(config("STALE").path("max_msgs").asInt()).isEqualTo(10);
+        assertThat(readConfig("STALE").path("max_msgs").asInt()).isEqualTo(10);
 
-        update(config("STALE").put("max_bytes", 2000).put("num_replicas", 2));
+        update(readConfig("STALE").put("max_bytes", 2000).put("num_replicas", 2));
         await().untilAsserted(() -> assertRefused(apply(plan), "`replicas` is `2`"));
 
-        await().untilAsserted(() -> update(config("STALE").put("num_replicas", 3)));
+        await().untilAsserted(() -> update(readConfig("STALE").put("num_replicas", 3)));
         await().untilAsserted(() -> assertSucceeds(apply(plan)));
-        assertThat(config("STALE").path("max_msgs").asInt()).isEqualTo(20);
+        assertThat(readConfig("STALE").path("max_msgs").asInt()).isEqualTo(20);
     }
 
     @Test
     void aResumedPlanChecksTheValuesThatItHasNotChangedYet() throws IOException {
         create("{\"name\":\"RESUMED\",\"max_msgs\":10}");
-        String plan = plan(topology("{ name: FRESH, account: APP }, { name: RESUMED, account: APP, max_msgs: 20 }"));
+        String plan =
+                plan(writeTopology("{ name: FRESH, account: APP }, { name: RESUMED, account: APP, max_msgs: 20 }"));
         assertThat(apply(plan, "--pause-after", "create-APP-FRESH").code()).isEqualTo(5);
 
-        update(config("RESUMED").put("max_msgs", 99));
+        update(readConfig("RESUMED").put("max_msgs", 99));
 
         assertRefused(apply(plan), "`max_msgs` is `99`");
-        assertThat(config("RESUMED").path("max_msgs").asInt()).isEqualTo(99);
+        assertThat(readConfig("RESUMED").path("max_msgs").asInt()).isEqualTo(99);
     }
 
     @Test
@@ -161,30 +162,30 @@ final class StreamEditIT {
             client.connection().jetStream().publish("FULL", new byte[0]);
         }
 
-        JsonNode byAge = shown(plan(topology("{ name: FULL, account: APP, max_age: 30s }")));
-        String byCount = plan(topology("{ name: FULL, account: APP, max_msgs: 10 }"));
+        JsonNode byAge = showAsJson(plan(writeTopology("{ name: FULL, account: APP, max_age: 30s }")));
+        String byCount = plan(writeTopology("{ name: FULL, account: APP, max_msgs: 10 }"));
         assertSucceeds(apply(byCount));
 
         assertThat(byAge.at("/losses/0/deleted")).hasToString("{\"messages\":30,\"upper_bound\":true}");
-        assertThat(shown(byCount).at("/losses/0/deleted")).hasToString("{\"messages\":20,\"upper_bound\":false}");
+        assertThat(showAsJson(byCount).at("/losses/0/deleted")).hasToString("{\"messages\":20,\"upper_bound\":false}");
         assertThat(request("INFO.FULL", "").at("/state/messages").asInt()).isEqualTo(10);
     }
 
     @Test
-    void whatThePreviousTopologyDeclaredIsResetAndTheRestIsKept() throws IOException {
+    void settingsRemovedFromTheTopologyAreResetAndUndeclaredOnesKept() throws IOException {
         create("""
                 {"name":"DROPPED","compression":"s2","allow_direct":true,"metadata":{"owner":"shop","foreign":"kept"},
                  "sources":[{"name":"ORIGIN","filter_subject":"ORIGIN.eu"},{"name":"SECOND"}]}""");
-        String before = topology("""
+        String before = writeTopology("""
                 { name: DROPPED, account: APP, compression: s2, metadata: { owner: shop },
                     sources: [{ name: ORIGIN, filter_subject: ORIGIN.eu }, { name: SECOND }] }""");
-        String after = topology("{ name: DROPPED, account: APP, sources: [{ name: ORIGIN }] }");
+        String after = writeTopology("{ name: DROPPED, account: APP, sources: [{ name: ORIGIN }] }");
         String plan = newFile();
 
         await().untilAsserted(() -> assertSucceeds(stretchc("plan", "--from", before, after, "-o", plan)));
         assertSucceeds(apply(plan));
 
-        assertThat(config("DROPPED").toString())
+        assertThat(readConfig("DROPPED").toString())
                 .contains("\"compression\":\"none\"", "\"sources\":[{\"name\":\"ORIGIN\"}]")
                 .contains("\"allow_direct\":true", "\"foreign\":\"kept\"")
                 .doesNotContain("owner");
@@ -193,10 +194,10 @@ final class StreamEditIT {
     @Test
     void anImpossibleChangeIsRefusedAndDriftDoesNotRecommendIt() throws IOException {
         create("{\"name\":\"QUEUE\",\"retention\":\"workqueue\"}");
-        String topology = topology("{ name: QUEUE, account: APP, retention: limits }");
+        String topology = writeTopology("{ name: QUEUE, account: APP, retention: limits }");
 
         assertRefused(stretchc("plan", topology, "-o", newFile()), "`retention` `workqueue` → `limits`");
-        Stretchc drift = stretchc("drift", topology);
+        CommandRun drift = stretchc("drift", topology);
         assertThat(drift.code()).isEqualTo(3);
         assertThat(drift.err()).doesNotContain("To change the cluster");
     }
@@ -208,12 +209,12 @@ final class StreamEditIT {
         create("""
                 {"name":"MANUAL","no_ack":true,"allow_direct":true,"compression":"s2","max_consumers":5,"max_bytes":9000,
                  "max_msg_size":100,"max_msgs":7,"max_age":3600000000000,"metadata":{"key":"customer-4711"}}""");
-        String topology = topology("""
+        String topology = writeTopology("""
                 { name: MANUAL, account: APP, replicas: 3, subjects: [m.a, m.b], allow_direct: false, compression: none,
                     description: "order {{ID}}", max_msgs_per_subject: 4, duplicate_window: 1.5s, discard: new },
                   { name: TEMPLATE, account: APP, description: "order {{ID}}" }""");
-        JsonNode steps = shown(plan(topology)).path("steps");
-        ObjectNode changed = config("MANUAL").put("allow_msg_ttl", true);
+        JsonNode steps = showAsJson(plan(topology)).path("steps");
+        ObjectNode changed = readConfig("MANUAL").put("allow_msg_ttl", true);
         changed.withObjectProperty("metadata").put("added", "later");
         update(changed);
 
@@ -221,7 +222,7 @@ final class StreamEditIT {
             if (step.path("id").asText().matches("(create|edit|scale)-.*")) {
                 List<String> words =
                         ShellWord.words(step.at("/by_hand/commands/0").asText()).orElseThrow();
-                cli.text(Stream.concat(
+                cli.run(Stream.concat(
                                 Stream.of("--server=" + URL, "--user=app", "--password=app-pw"),
                                 words.stream().skip(1).filter(word -> !word.startsWith("--context=")))
                         .toArray(String[]::new));
@@ -229,7 +230,7 @@ final class StreamEditIT {
         }
 
         await().untilAsserted(() -> assertSucceeds(stretchc("drift", topology)));
-        assertThat(config("MANUAL").toString())
+        assertThat(readConfig("MANUAL").toString())
                 .contains("\"no_ack\":true", "\"allow_msg_ttl\":true", "\"added\":\"later\"", "customer-4711");
     }
 
@@ -266,7 +267,7 @@ final class StreamEditIT {
         return fields;
     }
 
-    private String topology(String streams) throws IOException {
+    private String writeTopology(String streams) throws IOException {
         return Files.writeString(Path.of(newFile()), TOPOLOGY.formatted(VERSION, streams))
                 .toString();
     }
@@ -283,29 +284,29 @@ final class StreamEditIT {
         return file;
     }
 
-    private JsonNode shown(String plan) {
+    private JsonNode showAsJson(String plan) {
         return JsonText.tree(
-                Stretchc.run(Map.of(), "show", plan, "--format", "json").out());
+                CommandRun.run(Map.of(), "show", plan, "--format", "json").out());
     }
 
-    private Stretchc apply(String plan, String... options) {
-        String id = Plan.shortId(shown(plan).path("id").asText());
+    private CommandRun apply(String plan, String... options) {
+        String id = Plan.shortId(showAsJson(plan).path("id").asText());
         return stretchc(Stream.concat(Stream.of("apply", plan, "--approve", id), Stream.of(options))
                 .toArray(String[]::new));
     }
 
-    private Stretchc stretchc(String... arguments) {
+    private CommandRun stretchc(String... arguments) {
         var environment = new HashMap<>(PASSWORDS);
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
-        return Stretchc.run(environment, arguments);
+        return CommandRun.run(environment, arguments);
     }
 
-    private static void assertSucceeds(Stretchc result) {
+    private static void assertSucceeds(CommandRun result) {
         assertThat(result.code()).as("%s%n%s", result.out(), result.err()).isZero();
     }
 
-    private static void assertRefused(Stretchc result, String naming) {
-        assertThat((result.out() + result.err()).replaceAll("\\s+", " ")).contains(naming);
+    private static void assertRefused(CommandRun result, String expectedText) {
+        assertThat((result.out() + result.err()).replaceAll("\\s+", " ")).contains(expectedText);
         assertThat(result.code()).isEqualTo(REFUSED);
     }
 
@@ -318,18 +319,18 @@ final class StreamEditIT {
         request("UPDATE." + config.path("name").asText(), config.toString());
     }
 
-    private ObjectNode config(String stream) {
+    private ObjectNode readConfig(String stream) {
         return (ObjectNode) request("INFO." + stream, "").path("config");
     }
 
     private JsonNode request(String operation, String body) {
-        Message answer = client.connection()
+        Message response = client.connection()
                 .requestWithTimeout(
                         "$JS.API.STREAM." + operation, body.getBytes(StandardCharsets.UTF_8), Duration.ofSeconds(10))
                 .exceptionally(timeout -> null)
                 .join();
-        assertThat(answer).as(operation).isNotNull();
-        JsonNode tree = JsonText.tree(new String(answer.getData(), StandardCharsets.UTF_8));
+        assertThat(response).as(operation).isNotNull();
+        JsonNode tree = JsonText.tree(new String(response.getData(), StandardCharsets.UTF_8));
         assertThat(tree.has("error")).as("%s %s: %s", operation, body, tree).isFalse();
         return tree;
     }

@@ -13,25 +13,25 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The walkthrough's cluster, from the committed files, on servers of four generations. */
+/** Runs the committed configurations of {@code stretch.yaml} on four minor versions. */
 @ExtendWith(FixedPorts.class)
 final class StretchClusterIT {
     private static final Path OUT = Path.of("out/STRETCH");
-    private static final List<String> SIX = List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
+    private static final List<String> SERVERS = List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.15.1"})
-    void formsOneMetaGroupAndPlacesStreamsWhereTheTagsSay(String version, @TempDir Path home) throws Exception {
-        var admin = RealCluster.client("nats://127.0.0.1:4220", "nats://127.0.0.1:4221")
+    void theClusterFormsOneMetaGroupAndPlacesStreamsByTags(String version, @TempDir Path home) throws Exception {
+        var admin = RealCluster.clientOptions("nats://127.0.0.1:4220", "nats://127.0.0.1:4221")
                 .userInfo("admin", "stretch")
                 .build();
-        var user = RealCluster.client("nats://127.0.0.1:4220", "nats://127.0.0.1:4223")
+        var user = RealCluster.clientOptions("nats://127.0.0.1:4220", "nats://127.0.0.1:4223")
                 .userInfo("acc1", "stretch")
                 .build();
         try (var cluster = RealCluster.boot(Binaries.of(version), OUT, home);
                 var view = SystemView.connect(admin);
-                var client = Client.connect(user)) {
-            JsonNode leader = cluster.awaitMetaGroup(view, SIX);
+                var client = TestClient.connect(user)) {
+            JsonNode leader = cluster.awaitMetaGroup(view, SERVERS);
 
             assertThat(leader.path("server").path("ver").asText()).isEqualTo(version);
             assertThat(leader.path("data")
@@ -41,11 +41,13 @@ final class StretchClusterIT {
                     .isEqualTo(6);
             assertThat(leader.path("data").path("config").path("domain").asText())
                     .isEqualTo("hub");
-            RealCluster.awaitTags(view, tags());
-            assertThat(Streams.place(client, "foo", "ha:1")).containsExactly("emea_1", "us_1", "us_2");
-            assertThat(Streams.place(client, "bar", "ha:2")).containsExactly("emea_2", "emea_3", "us_3");
-            assertThat(Streams.place(client, "baz", "dc:2")).containsExactly("emea_1", "emea_2", "emea_3");
-            assertThat(Streams.place(client, "qux", "region:us")).containsExactly("us_1", "us_2", "us_3");
+            RealCluster.awaitTags(view, expectedTags());
+            assertThat(TestStreams.createReplicated(client, "foo", "ha:1")).containsExactly("emea_1", "us_1", "us_2");
+            assertThat(TestStreams.createReplicated(client, "bar", "ha:2")).containsExactly("emea_2", "emea_3", "us_3");
+            assertThat(TestStreams.createReplicated(client, "baz", "dc:2"))
+                    .containsExactly("emea_1", "emea_2", "emea_3");
+            assertThat(TestStreams.createReplicated(client, "qux", "region:us"))
+                    .containsExactly("us_1", "us_2", "us_3");
 
             cluster.start("arbiters/emea_4.conf");
             cluster.awaitMetaGroup(view, List.of("emea_1", "emea_2", "emea_3", "emea_4", "us_1", "us_2", "us_3"));
@@ -55,13 +57,14 @@ final class StretchClusterIT {
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15"})
-    void soItDoesOnTheReleasesBetween(String version, @TempDir Path home) throws Exception {
-        formsOneMetaGroupAndPlacesStreamsWhereTheTagsSay(version, home);
+    void theClusterFormsOneMetaGroupAndPlacesStreamsByTagsOnOtherVersions(String version, @TempDir Path home)
+            throws Exception {
+        theClusterFormsOneMetaGroupAndPlacesStreamsByTags(version, home);
     }
 
-    private static Map<String, List<String>> tags() {
+    private static Map<String, List<String>> expectedTags() {
         var tags = new TreeMap<String, List<String>>();
-        SIX.forEach(name -> {
+        SERVERS.forEach(name -> {
             boolean us = name.startsWith("us");
             boolean first = List.of("emea_1", "us_1", "us_2").contains(name);
             tags.put(

@@ -13,34 +13,34 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the servers say of themselves over the system account. */
+/** Queries the servers through the system account, without the observer under test. */
 final class SystemView implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration QUIET = Duration.ofMillis(400);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(400);
 
-    private final Client client;
+    private final TestClient client;
 
-    private SystemView(Client client) {
+    private SystemView(TestClient client) {
         this.client = client;
     }
 
     /** Connects, waiting until a server is up. */
     static SystemView connect(Options options) {
-        return new SystemView(Client.connect(options));
+        return new SystemView(TestClient.connect(options));
     }
 
-    /** Asks all servers and collects answers until none came for a moment. */
-    List<JsonNode> ask(String subject, String payload) {
+    /** Publishes a request, and collects responses until none arrives for a moment. */
+    List<JsonNode> requestAll(String subject, String payload) {
         Connection connection = client.connection();
         String inbox = connection.createInbox();
         Subscription replies = connection.subscribe(inbox);
         try {
             connection.publish(subject, inbox, payload.getBytes(StandardCharsets.UTF_8));
             var all = new ArrayList<JsonNode>();
-            Message message = replies.nextMessage(QUIET.multipliedBy(3));
+            Message message = replies.nextMessage(QUIET_PERIOD.multipliedBy(3));
             while (message != null) {
                 all.add(JSON.readTree(message.getData()));
-                message = replies.nextMessage(QUIET);
+                message = replies.nextMessage(QUIET_PERIOD);
             }
             return all;
         } catch (InterruptedException e) {
@@ -53,9 +53,9 @@ final class SystemView implements AutoCloseable {
         }
     }
 
-    /** JetStream's view of the meta group of those servers that name themselves its leader. */
+    /** Returns the JSZ replies of the servers that claim to lead the meta group. */
     List<JsonNode> metaLeaders() {
-        return ask("$SYS.REQ.SERVER.PING.JSZ", "{}").stream()
+        return requestAll("$SYS.REQ.SERVER.PING.JSZ", "{}").stream()
                 .filter(r -> r.path("data")
                         .path("meta_cluster")
                         .path("leader")
@@ -64,8 +64,8 @@ final class SystemView implements AutoCloseable {
                 .toList();
     }
 
-    /** Names of the members that a leader's reply shows as current and online, itself included. */
-    static List<String> members(JsonNode reply) {
+    /** Returns the leader of a JSZ reply, and the peers that it reports as current and online. */
+    static List<String> currentPeers(JsonNode reply) {
         var names = new ArrayList<String>();
         names.add(reply.path("server").path("name").asText());
         for (JsonNode replica : reply.path("data").path("meta_cluster").path("replicas")) {
@@ -76,7 +76,7 @@ final class SystemView implements AutoCloseable {
         return names;
     }
 
-    static JsonNode json(String text) {
+    static JsonNode parseJson(String text) {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {

@@ -10,6 +10,7 @@ import io.nats.client.api.Replica;
 import io.nats.client.api.StreamInfo;
 import io.nats.client.api.StreamInfoOptions;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -34,16 +34,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The page about taking over a cluster, done as it is written, on six servers with files of their own and under load. Hosts are
- * directories with an address of their own, as in {@link HostsIT}. Passwords stand in the files, in included files, in variables of
- * the files, and in the environment.
+ * Follows {@code take-over.md} as it is written, on six servers with hand-written configurations and under load. Hosts
+ * are directories with an address of their own, as in {@link HostsIT}. The passwords are in the configurations, in
+ * included files, in configuration variables and in the environment.
  */
-@EnabledOnOs(OS.LINUX) // which has all of 127.0.0.0/8
+@EnabledOnOs(OS.LINUX) // Only Linux routes all of 127.0.0.0/8.
 @Tag("long")
 final class TakeOverIT {
     private static final Path DOCUMENT = Path.of("src/docs/take-over.md");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final int CHANGE = 3;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final int FIRST_BLOCK_AFTER_THE_CHANGE = 3;
 
     private static final String USERS = """
             ADMIN: { user: admin, password: "123456" }
@@ -57,8 +57,8 @@ final class TakeOverIT {
             }
             """;
 
-    /** The unit of systemd that the team has: its command line names {@code nats.conf}. */
-    private static final String UNIT = """
+    /** Imitates {@code systemctl} for an existing unit that starts the server with {@code nats.conf}. */
+    private static final String SYSTEMCTL_SCRIPT = """
             #!/bin/bash
             set -eu
             pid=$(cat "$ROOT/pid" 2>/dev/null || echo 0)
@@ -74,68 +74,71 @@ final class TakeOverIT {
     private Path home = Path.of("");
 
     @AfterEach
-    void down() {
-        ProcessHandle.allProcesses()
-                .filter(p ->
-                        p.info().arguments().stream().flatMap(Stream::of).anyMatch(a -> a.startsWith(home.toString())))
-                .forEach(ProcessHandle::destroyForcibly);
+    void killServers() {
+        TestProcesses.killAllUnder(home);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.3"})
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void nobodyRestartsAndNothingIsLost(String version) throws Exception {
+    void takingOverARunningClusterRestartsNoServerAndLosesNoMessage(String version) throws Exception {
         for (int i = 1; i <= 6; i++) {
-            host(i, Binaries.of(version));
+            createHost(i, Binaries.of(version));
             run("ssh 127.0.3." + i + " 'sudo systemctl start nats-server'");
         }
         String document = Files.readString(DOCUMENT);
         List<Walkthrough.Block> blocks = Walkthrough.parse(document).blocks();
         var load = Executors.newSingleThreadScheduledExecutor();
         var acked = new ConcurrentSkipListSet<String>();
-        try (Client client = Client.connect(login("app", "5M"))) {
-            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> Streams.place(client, "orders", null));
-            try (SystemView view = SystemView.connect(login("admin", "123456"))) {
-                await().atMost(PATIENCE)
+        try (TestClient client = TestClient.connect(clientOptions("app", "5M"))) {
+            await().atMost(TIMEOUT)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> TestStreams.createReplicated(client, "orders", null));
+            try (SystemView view = SystemView.connect(clientOptions("admin", "123456"))) {
+                await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(view.metaLeaders())
                                 .singleElement()
-                                .satisfies(
-                                        l -> assertThat(SystemView.members(l)).hasSize(6)));
+                                .satisfies(l ->
+                                        assertThat(SystemView.currentPeers(l)).hasSize(6)));
             }
             var count = new AtomicInteger();
             var publishing = load.scheduleWithFixedDelay(
                     () -> publish(client, count.incrementAndGet(), acked), 0, 5, MILLISECONDS);
-            Map<Integer, String> processes = processes();
+            Map<Integer, String> pids = readPids();
 
             for (int i = 0; i < blocks.size(); i++) {
-                if (i == CHANGE) {
-                    change(document);
+                if (i == FIRST_BLOCK_AFTER_THE_CHANGE) {
+                    changeTopology(document);
                 }
-                blocks.get(i).check(run(blocks.get(i).script()));
+                blocks.get(i).assertPrinted(run(blocks.get(i).script()));
             }
 
-            refused();
+            assertRejectedReloadIsReverted();
             if (NatsCli.find().isPresent()) {
-                byHand();
+                assertManualReloadIsVerified();
             }
-            assertThat(processes()).isEqualTo(processes);
+            assertThat(readPids()).isEqualTo(pids);
             for (int i = 1; i <= 6; i++) {
                 run("ssh 127.0.3." + i + " 'sudo systemctl stop nats-server; sudo systemctl start nats-server'");
                 awaitReplicas(client);
             }
             int before = acked.size();
-            await().atMost(PATIENCE).until(() -> acked.size() > before);
+            await().atMost(TIMEOUT).until(() -> acked.size() > before);
             assertThat(publishing.isDone()).isFalse();
             load.shutdown();
             assertThat(load.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
-            assertThat(stream(client).getStreamState().getSubjectMap().keySet()).containsAll(acked);
+            assertThat(streamInfo(client).getStreamState().getSubjectMap().keySet())
+                    .containsAll(acked);
         } finally {
             load.shutdownNow();
         }
     }
 
-    /** A host lacks a file: its server says so at once, and has its former configuration again. */
-    private void refused() throws IOException, InterruptedException {
+    /**
+     * A host lacks an included file. Its server rejects the reload, and {@code apply} restores the previous
+     * configuration.
+     */
+    private void assertRejectedReloadIsReverted() throws IOException, InterruptedException {
         Path files = home.resolve("hosts/127.0.3.1/etc/nats");
         String before = Files.readString(files.resolve("servers/n1.conf"));
         Path secret = files.resolve("secrets/app_password.conf");
@@ -156,10 +159,10 @@ final class TakeOverIT {
     }
 
     /**
-     * A person does what {@code apply} says, with the command that it prints. First the new file is forgotten: the server reloads the
-     * former one, and the step is not done.
+     * An operator performs the manual steps with the commands that {@code apply} prints. In the first run the new file
+     * is not deployed: the server reloads the old one, and the step fails.
      */
-    private void byHand() throws IOException, InterruptedException {
+    private void assertManualReloadIsVerified() throws IOException, InterruptedException {
         Files.createSymbolicLink(
                 home.resolve("tools/nats"), NatsCli.find().orElseThrow().toAbsolutePath());
         String forgotten = run("""
@@ -187,8 +190,8 @@ final class TakeOverIT {
                 """);
     }
 
-    /** Adds what the page says to the topology. */
-    private void change(String document) throws IOException {
+    /** Changes a limit, and adds the document's {@code lifecycle} to the topology. */
+    private void changeTopology(String document) throws IOException {
         Path topology = home.resolve("shop.yaml");
         String lifecycle = document.replaceAll("(?s).*?```yaml\n(.*?)```.*", "$1");
         Files.writeString(
@@ -197,12 +200,12 @@ final class TakeOverIT {
                         + lifecycle);
     }
 
-    private Map<Integer, String> processes() {
+    private Map<Integer, String> readPids() {
         return IntStream.rangeClosed(1, 6).boxed().collect(Collectors.toMap(i -> i, i -> {
             try {
                 return Files.readString(home.resolve("hosts/127.0.3." + i + "/pid"));
             } catch (IOException e) {
-                throw new java.io.UncheckedIOException(e);
+                throw new UncheckedIOException(e);
             }
         }));
     }
@@ -231,12 +234,12 @@ final class TakeOverIT {
         return printed;
     }
 
-    private void host(int number, Path binary) throws IOException {
+    private void createHost(int number, Path binary) throws IOException {
         if (number == 1) {
             Files.createSymbolicLink(
                     home.resolve("stretchc"), Path.of("stretchc").toAbsolutePath());
             Path unit = Files.writeString(
-                    Files.createDirectories(home.resolve("tools")).resolve("systemctl"), UNIT);
+                    Files.createDirectories(home.resolve("tools")).resolve("systemctl"), SYSTEMCTL_SCRIPT);
             assertThat(unit.toFile().setExecutable(true)).isTrue();
         }
         Path root = home.resolve("hosts/127.0.3." + number);
@@ -269,33 +272,33 @@ final class TakeOverIT {
                                 .collect(Collectors.joining(", "))));
     }
 
-    private static Options login(String user, String password) {
+    private static Options clientOptions(String user, String password) {
         String[] urls = IntStream.rangeClosed(1, 6)
                 .mapToObj(i -> "nats://127.0.3." + i + ":19422")
                 .toArray(String[]::new);
-        return RealCluster.client(urls).userInfo(user, password).build();
+        return RealCluster.clientOptions(urls).userInfo(user, password).build();
     }
 
-    private static void publish(Client client, int number, Set<String> acked) {
+    private static void publish(TestClient client, int number, Set<String> acked) {
         try {
             client.connection().jetStream().publish("orders." + number, new byte[0]);
             acked.add("orders." + number);
         } catch (IOException | JetStreamApiException | IllegalStateException e) {
-            // not acknowledged: an election, or a server that restarts
+            // Not acknowledged, because of an election or a restart.
         }
     }
 
-    private static void awaitReplicas(Client client) {
-        await().atMost(PATIENCE)
+    private static void awaitReplicas(TestClient client) {
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
-                .untilAsserted(
-                        () -> assertThat(Objects.requireNonNull(stream(client).getClusterInfo())
+                .untilAsserted(() -> assertThat(
+                                Objects.requireNonNull(streamInfo(client).getClusterInfo())
                                         .getReplicas())
-                                .hasSize(2)
-                                .allMatch(Replica::isCurrent));
+                        .hasSize(2)
+                        .allMatch(Replica::isCurrent));
     }
 
-    private static StreamInfo stream(Client client) throws IOException, JetStreamApiException {
+    private static StreamInfo streamInfo(TestClient client) throws IOException, JetStreamApiException {
         return client.connection().jetStreamManagement().getStreamInfo("orders", StreamInfoOptions.allSubjects());
     }
 }

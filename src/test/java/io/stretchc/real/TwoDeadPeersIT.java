@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,9 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Two of the five servers of streams are killed at once. A fallback gives one stream two others, one after the other, and a
- * purge the other stream, when the topology does not have the dead ones any more. Until the meta leader takes the dead ones
- * for offline, 150 s to 240 s after the kill, both plans wait.
+ * Two servers that hold replicas of two R5 streams are killed at once. A fallback replaces them in one stream, one
+ * after the other. A purge does so in the other stream, once the topology no longer declares them. Both plans must wait
+ * until the meta leader considers them offline, 150 s to 240 s after the kill.
  */
 @DisabledOnOs(OS.WINDOWS)
 final class TwoDeadPeersIT {
@@ -34,63 +35,58 @@ final class TwoDeadPeersIT {
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1"})
-    void theyLeaveOneAfterTheOther(String version, @TempDir Path home) throws Exception {
-        String whole = topology(home.resolve("whole.yaml"), Set.of());
-        try (var lab = BackupLab.up(home, whole, LAB, version, PORTS);
-                Client client = lab.client()) {
-            List<String> dead = filled(lab, client);
-            Inventory before = Inventory.of(client, STREAMS, home.resolve("before"));
-            lab.good("lab", "kill", dead.get(0), dead.get(1), "--lab", LAB);
+    void twoDeadPeersOfAStreamAreReplacedOneAfterTheOther(String version, @TempDir Path home) throws Exception {
+        String fullTopology = writeTopology(home.resolve("whole.yaml"), Set.of());
+        try (var lab = BackupLab.up(home, fullTopology, LAB, version, PORTS);
+                TestClient client = lab.client()) {
+            List<String> dead = fillAndPickSharedServers(lab, client);
+            StreamDump before = StreamDump.of(client, STREAMS, home.resolve("before"));
+            lab.runOk("lab", "kill", dead.get(0), dead.get(1), "--lab", LAB);
 
-            Path fallback = planned(lab, home, "fallback", "acc1/five", whole);
+            Path fallback = awaitPlan(lab, home, "fallback", "acc1/five", fullTopology);
             assertThat(Files.readString(fallback))
                     .contains("id: remap-acc1-five\n", "id: \"remap-acc1-five~2\"\n", "kind: stream_current\n");
-            apply(lab, fallback, whole);
-            assertThat(lab.members("five", LAB)).hasSize(5).doesNotContainAnyElementsOf(dead);
+            apply(lab, fallback, fullTopology);
+            assertThat(lab.streamPeers("five", LAB)).hasSize(5).doesNotContainAnyElementsOf(dead);
 
-            String without = topology(home.resolve("without.yaml"), new TreeSet<>(dead));
-            Path purge = planned(lab, home, "purge", null, without);
+            String without = writeTopology(home.resolve("without.yaml"), new TreeSet<>(dead));
+            Path purge = awaitPlan(lab, home, "purge", null, without);
             assertThat(Files.readString(purge))
                     .contains("id: remap-acc1-other\n", "id: \"remap-acc1-other~2\"\n", "kind: stream_current\n");
             apply(lab, purge, without);
-            assertThat(lab.members("other", LAB)).hasSize(5).doesNotContainAnyElementsOf(dead);
-            Stretchc left = lab.run("plan", "purge", without, "--lab", LAB);
+            assertThat(lab.streamPeers("other", LAB)).hasSize(5).doesNotContainAnyElementsOf(dead);
+            CommandRun left = lab.run("plan", "purge", without, "--lab", LAB);
             assertThat(left.code()).as(left.toString()).isZero();
             assertThat(left.err()).contains("Nothing to do: ");
-            assertThat(Inventory.of(client, STREAMS, home.resolve("after")).differences(before))
+            assertThat(StreamDump.of(client, STREAMS, home.resolve("after")).differences(before))
                     .isEmpty();
         }
     }
 
-    /** Minutes: until it can be given to nobody who is dead. */
-    private static Path planned(
-            BackupLab lab,
-            Path home,
-            String scenario,
-            @org.jspecify.annotations.Nullable String stream,
-            String topology) {
+    /** Retries planning for minutes, until the meta leader can no longer assign a replica to a dead server. */
+    private static Path awaitPlan(BackupLab lab, Path home, String scenario, @Nullable String stream, String topology) {
         Path plan = home.resolve(scenario + ".yaml");
-        var words = new ArrayList<>(List.of("plan", scenario));
+        var arguments = new ArrayList<>(List.of("plan", scenario));
         if (stream != null) {
-            words.addAll(List.of("--stream", stream));
+            arguments.addAll(List.of("--stream", stream));
         }
-        words.addAll(List.of(topology, "--lab", LAB, "--detailed-exitcode", "-o", plan.toString()));
+        arguments.addAll(List.of(topology, "--lab", LAB, "--detailed-exitcode", "-o", plan.toString()));
         await().atMost(Duration.ofMinutes(6))
                 .pollInterval(Duration.ofSeconds(3))
                 .untilAsserted(() -> {
-                    Stretchc made = lab.run(words.toArray(String[]::new));
-                    assertThat(made.code()).as(made.toString()).isEqualTo(3);
+                    CommandRun planned = lab.run(arguments.toArray(String[]::new));
+                    assertThat(planned.code()).as(planned.toString()).isEqualTo(3);
                 });
         return plan;
     }
 
     private static void apply(BackupLab lab, Path plan, String topology) throws IOException {
-        String id = Files.readString(plan).replaceAll("(?s).*\nid: \"sha256:(\\w+)\".*", "$1");
-        lab.good("apply", plan.toString(), "--topology", topology, "--lab", LAB, "--approve", id);
+        String id = PlanFiles.readId(plan);
+        lab.runOk("apply", plan.toString(), "--topology", topology, "--lab", LAB, "--approve", id);
     }
 
-    /** Messages in both streams, and two servers that both are on: of eight, they share two at least. */
-    private static List<String> filled(BackupLab lab, Client client) throws Exception {
+    /** Fills both streams, and returns two servers that hold both. Two sets of five among eight share at least two. */
+    private static List<String> fillAndPickSharedServers(BackupLab lab, TestClient client) throws Exception {
         for (String stream : STREAMS) {
             for (int i = 0; i < MESSAGES; i++) {
                 client.connection()
@@ -98,15 +94,17 @@ final class TwoDeadPeersIT {
                         .publish(stream + "." + i % 3, ("message " + i).getBytes(StandardCharsets.UTF_8));
             }
         }
-        await().until(() -> lab.members("five", LAB).size() == 5
-                && lab.members("other", LAB).size() == 5);
-        var both = new TreeSet<>(lab.members("five", LAB));
-        both.retainAll(lab.members("other", LAB));
+        await().until(() -> lab.streamPeers("five", LAB).size() == 5
+                && lab.streamPeers("other", LAB).size() == 5);
+        var both = new TreeSet<>(lab.streamPeers("five", LAB));
+        both.retainAll(lab.streamPeers("other", LAB));
         return List.of(both.pollLast(), both.pollLast());
     }
 
-    /** Eight servers over two sites without these, as those have a tag that streams can be placed by. */
-    private static String topology(Path file, Set<String> without) throws IOException {
+    /**
+     * Writes a topology of eight servers in two sites, minus the given ones. All have the placement tag of the streams.
+     */
+    private static String writeTopology(Path file, Set<String> without) throws IOException {
         var text = new StringBuilder();
         for (String line : Files.readAllLines(Path.of("topologies/stretch.yaml"))) {
             boolean emea3 = line.contains("{ name: emea_3, ");
@@ -114,9 +112,9 @@ final class TwoDeadPeersIT {
             if (line.startsWith("placements:")) {
                 text.append(line).append("\n  - { name: five, tags: [\"five:5\"] }\n");
             } else if (line.matches(" *- \\{ name: (emea|us)_[123], .*")) {
-                append(text, line, without);
+                appendServer(text, line, without);
                 if (emea3) {
-                    append(
+                    appendServer(
                             text,
                             line.replace("emea_3", "emea_7")
                                     .replace("4222", "4270")
@@ -124,7 +122,7 @@ final class TwoDeadPeersIT {
                                     .replace("8222", "8270"),
                             without);
                 } else if (us3) {
-                    append(
+                    appendServer(
                             text,
                             line.replace("us_3", "us_7")
                                     .replace("4225", "4280")
@@ -143,7 +141,7 @@ final class TwoDeadPeersIT {
         return file.toString();
     }
 
-    private static void append(StringBuilder text, String line, Set<String> without) {
+    private static void appendServer(StringBuilder text, String line, Set<String> without) {
         if (without.stream().noneMatch(n -> line.contains("name: " + n + ","))) {
             text.append(line.replace("tags: [", "tags: [\"five:5\", ")).append('\n');
         }

@@ -42,10 +42,10 @@ final class UndeclaredStandbysIT {
         Map<String, String> environment = new TreeMap<>(System.getenv());
         environment.put("PW", "stretch");
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
-        Path out = Compiled.text("t.yaml", TOPOLOGY.formatted(home), home);
+        Path out = CompiledTopologies.compileText("t.yaml", TOPOLOGY.formatted(home), home);
         String topology = home.resolve("t.yaml").toString();
         Path plan = home.resolve("plan.yaml");
-        var login = RealCluster.client("nats://127.0.0.1:27753")
+        var login = RealCluster.clientOptions("nats://127.0.0.1:27753")
                 .userInfo("sys", "stretch")
                 .build();
         try (var cluster = RealCluster.boot(Binaries.of("2.10.27"), out.resolve("C"), home, environment);
@@ -54,13 +54,14 @@ final class UndeclaredStandbysIT {
             cluster.kill("a1");
             cluster.kill("a2");
             await().untilAsserted(() -> {
-                Stretchc planned = Stretchc.run(environment, "plan", "--lost", "a", topology, "-o", plan.toString());
+                CommandRun planned =
+                        CommandRun.run(environment, "plan", "--lost", "a", topology, "-o", plan.toString());
                 assertThat(planned.code()).as(planned.toString()).isZero();
                 assertThat(plan).content().contains("start-b3");
             });
-            String id = Files.readString(plan).replaceAll("(?s).*\nid: \"sha256:(\\w+)\".*", "$1");
+            String id = PlanFiles.readId(plan);
 
-            Stretchc applied = Stretchc.run(
+            CommandRun applied = CommandRun.run(
                     environment,
                     "apply",
                     plan.toString(),

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A stream that the topology does not declare, of which no copy is left: nobody lists it when the recovery is planned, and
- * the removals bring it back empty on a survivor that has its tags.
+ * Streams that the topology does not declare. One without a surviving replica is not listed when the recovery is
+ * planned, and the peer removals recreate it empty on a survivor with its tags.
  */
 @Tag("long")
 final class UnlistedStreamsIT {
@@ -27,16 +27,16 @@ final class UnlistedStreamsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1"})
-    void nothingIsGivenUpThatTheLossReportDoesNotName(String version, @TempDir Path home) throws Exception {
-        try (LostSites lab = LostSites.up(home, PORTS, version)) {
-            // of the servers with its tag only us_3 is there
-            lab.good("lab", "stop", "emea_2", "emea_3");
-            hold(lab);
-            lab.good("lab", "start", "emea_2", "emea_3");
-            // a leader among the survivors goes on listing for up to 20 s
-            lab.lose();
+    void applyRefusesToLoseAStreamThatTheLossReportOmits(String version, @TempDir Path home) throws Exception {
+        try (SiteLossLab lab = SiteLossLab.up(home, PORTS, version)) {
+            // Leaves us_3 as the only running server with the stream's tag.
+            lab.runOk("lab", "stop", "emea_2", "emea_3");
+            createUndeclaredStream(lab);
+            lab.runOk("lab", "start", "emea_2", "emea_3");
+            // A surviving meta leader continues to list the stream for up to 20 s.
+            lab.loseSiteAndPlan();
             await().untilAsserted(() -> {
-                lab.good(
+                lab.runOk(
                         "plan",
                         "recover",
                         "--lost",
@@ -47,7 +47,7 @@ final class UnlistedStreamsIT {
                 assertThat(Files.readString(lab.plan())).doesNotContain("alone");
             });
 
-            Stretchc stopped = lab.apply();
+            CommandRun stopped = lab.apply();
 
             assertThat(stopped.code()).as(stopped.toString()).isEqualTo(4);
             assertThat(stopped.err())
@@ -57,27 +57,27 @@ final class UnlistedStreamsIT {
                             "`acc1/alone`")
                     .doesNotContain("remove-us_1: done");
             Path next = home.resolve("next.yaml");
-            lab.good("plan", "recover", "--lost", "us", lab.topology(), "-o", next.toString());
+            lab.runOk("plan", "recover", "--lost", "us", lab.topology(), "-o", next.toString());
             String text = Files.readString(next);
             assertThat(text).contains("stream: alone", "When the lost servers are removed, it comes back EMPTY");
             String id = text.replaceAll("(?s).*\nid: \"sha256:(\\w{12}).*", "$1");
-            Stretchc done =
-                    lab.good("apply", next.toString(), "--approve", id, "--attest-lost", "us", "--reason", "a test");
+            CommandRun done =
+                    lab.runOk("apply", next.toString(), "--approve", id, "--attest-lost", "us", "--reason", "a test");
             assertThat(done.err()).contains("the stream `alone` of `acc1`, which had no copy left, exists again");
-            assertThat(lab.good("plan", "recover", "--lost", "us", lab.topology(), "-o", next.toString())
+            assertThat(lab.runOk("plan", "recover", "--lost", "us", lab.topology(), "-o", next.toString())
                             .err())
                     .contains("Nothing to do");
         }
     }
 
-    /** The metadata of the stream says where it was. */
+    /** The stream's metadata records its former placement. */
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.15.1"})
-    void itComesBackAfterAnEvacuation(String version, @TempDir Path home) throws Exception {
-        try (LostSites lab = LostSites.up(home, PORTS, version)) {
+    void anUndeclaredStreamReturnsToItsPlacementAfterAnEvacuation(String version, @TempDir Path home) throws Exception {
+        try (SiteLossLab lab = SiteLossLab.up(home, PORTS, version)) {
             LabEnv acc1 =
-                    LabEnv.parse(lab.good("lab", "env", "--account", "acc1").out());
-            try (var client = Client.connect(acc1.options())) {
+                    LabEnv.parse(lab.runOk("lab", "env", "--account", "acc1").out());
+            try (var client = TestClient.connect(acc1.options())) {
                 var streams = client.connection().jetStreamManagement();
                 streams.addStream(StreamConfiguration.builder()
                         .name("spread")
@@ -86,38 +86,40 @@ final class UnlistedStreamsIT {
                         .placement(Placement.builder().tags("ha:1").build())
                         .build());
 
-                carryOut(lab, home, "evacuate", "--site", "us");
-                var away = streams.getStreamInfo("spread").getConfiguration();
-                carryOut(lab, home, "failback");
-                var back = streams.getStreamInfo("spread").getConfiguration();
+                planAndApply(lab, home, "evacuate", "--site", "us");
+                var evacuated = streams.getStreamInfo("spread").getConfiguration();
+                planAndApply(lab, home, "failback");
+                var returned = streams.getStreamInfo("spread").getConfiguration();
 
-                assertThat(away.getPlacement().getTags()).containsExactly("dc:2");
-                assertThat(away.getMetadata()).containsEntry("stretchc.former_tags", "ha:1");
-                assertThat(back.getPlacement().getTags()).containsExactly("ha:1");
-                assertThat(back.getMetadata()).containsEntry("team", "red").doesNotContainKey("stretchc.former_tags");
+                assertThat(evacuated.getPlacement().getTags()).containsExactly("dc:2");
+                assertThat(evacuated.getMetadata()).containsEntry("stretchc.former_tags", "ha:1");
+                assertThat(returned.getPlacement().getTags()).containsExactly("ha:1");
+                assertThat(returned.getMetadata())
+                        .containsEntry("team", "red")
+                        .doesNotContainKey("stretchc.former_tags");
             }
         }
     }
 
-    private static void carryOut(LostSites lab, Path home, String... scenario) throws Exception {
+    private static void planAndApply(SiteLossLab lab, Path home, String... scenario) throws Exception {
         Path plan = home.resolve(scenario[0] + ".yaml");
-        var words = new ArrayList<>(List.of("plan"));
-        words.addAll(List.of(scenario));
-        words.addAll(List.of(lab.topology(), "-o", plan.toString()));
-        lab.good(words.toArray(String[]::new));
+        var arguments = new ArrayList<>(List.of("plan"));
+        arguments.addAll(List.of(scenario));
+        arguments.addAll(List.of(lab.topology(), "-o", plan.toString()));
+        lab.runOk(arguments.toArray(String[]::new));
         String id = Files.readString(plan).replaceAll("(?s).*\nid: \"sha256:(\\w{12}).*", "$1");
-        lab.good("apply", plan.toString(), "--approve", id);
+        lab.runOk("apply", plan.toString(), "--approve", id);
     }
 
-    private static void hold(LostSites lab) throws Exception {
-        LabEnv acc1 = LabEnv.parse(lab.good("lab", "env", "--account", "acc1").out());
-        try (var client = Client.connect(acc1.options())) {
+    private static void createUndeclaredStream(SiteLossLab lab) throws Exception {
+        LabEnv acc1 = LabEnv.parse(lab.runOk("lab", "env", "--account", "acc1").out());
+        try (var client = TestClient.connect(acc1.options())) {
             var alone = StreamConfiguration.builder()
                     .name("alone")
                     .subjects("alone.>")
                     .placement(Placement.builder().tags("ha:2").build())
                     .build();
-            // one of those that were stopped may have led the meta group
+            // One of the stopped servers may have been the meta leader.
             await().ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> client.connection().jetStreamManagement().addStream(alone) != null);
             client.connection().jetStream().publish("alone.1", "x".getBytes(StandardCharsets.UTF_8));

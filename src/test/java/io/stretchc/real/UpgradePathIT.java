@@ -20,35 +20,39 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A stream with gaps is mirrored while the first server runs 2.15.3. That server tells the others about the gaps in a way
- * that releases before 2.14.7 do not know: they end, and end again at each start. `plan upgrade` therefore takes 2.14.10
- * first, or with `--direct` adds a feature flag that spares them.
+ * A stream with gaps is mirrored while one server already runs 2.15.3. That server replicates the gaps with an entry
+ * that versions before 2.14.7 do not know: they crash, and crash again at each start. {@code plan upgrade} therefore
+ * goes through 2.14.10, or with {@code --direct} sets a feature flag that avoids the entry.
  */
 @Tag("long")
 @ExtendWith(FixedPorts.class)
 final class UpgradePathIT {
     private static final List<String> MEMBERS = List.of("east_1", "east_2", "west_1", "west_2", "witness_1");
-    private static final String NEW = "east_1";
+    private static final String UPGRADED_SERVER = "east_1";
+    private static final String CRASH_MESSAGE = "Unknown group entry op type";
 
     @ParameterizedTest
     @CsvSource({"2.14.10, '', true", "2.12.15, '', false", "2.12.15, " + UpgradeServer.FLAG + ", true"})
-    void aMirrorWithGapsSurvivesOnlyTheSafePaths(String old, String setting, boolean safe, @TempDir Path home)
+    void aMirrorWithGapsSurvivesOnlyTheSafePaths(String oldVersion, String setting, boolean safe, @TempDir Path home)
             throws Exception {
         Path out = home.resolve("out");
-        Stretchc compiled = Stretchc.run(Map.of(), "compile", "topologies/three-site.yaml", "--out", out.toString());
+        CommandRun compiled =
+                CommandRun.run(Map.of(), "compile", "topologies/three-site.yaml", "--out", out.toString());
         assertThat(compiled.code()).as(compiled.toString()).isZero();
-        var admin = RealCluster.client("nats://127.0.0.1:4323").userInfo("admin", "stretch");
-        var user = RealCluster.client("nats://127.0.0.1:4320").userInfo("app", "stretch");
-        try (var cluster = RealCluster.boot(Binaries.of(old), out.resolve("TRIAD"), home);
+        var admin = RealCluster.clientOptions("nats://127.0.0.1:4323").userInfo("admin", "stretch");
+        var user = RealCluster.clientOptions("nats://127.0.0.1:4320").userInfo("app", "stretch");
+        try (var cluster = RealCluster.boot(Binaries.of(oldVersion), out.resolve("TRIAD"), home);
                 var view = SystemView.connect(admin.build())) {
             cluster.awaitMetaGroup(view, MEMBERS);
             Files.writeString(
-                    out.resolve("TRIAD/servers/" + NEW + ".conf"), "\n" + setting + "\n", StandardOpenOption.APPEND);
-            cluster.upgrade(NEW, Binaries.of("2.15.3"));
+                    out.resolve("TRIAD/servers/" + UPGRADED_SERVER + ".conf"),
+                    "\n" + setting + "\n",
+                    StandardOpenOption.APPEND);
+            cluster.upgrade(UPGRADED_SERVER, Binaries.of("2.15.3"));
             cluster.awaitMetaGroup(view, MEMBERS);
-            try (var client = Client.connect(user.build())) {
-                var manage = client.connection().jetStreamManagement();
-                manage.addStream(StreamConfiguration.builder()
+            try (var client = TestClient.connect(user.build())) {
+                var management = client.connection().jetStreamManagement();
+                management.addStream(StreamConfiguration.builder()
                         .name("origin")
                         .subjects("origin.*")
                         .maxMessagesPerSubject(1)
@@ -57,16 +61,20 @@ final class UpgradePathIT {
                     client.connection().publish("origin." + (i % 1000 == 0 ? i : "same"), new byte[0]);
                 }
                 client.connection().flush(Duration.ofSeconds(10));
-                mirror(client);
+                createMirrorLedByUpgradedServer(client);
 
-                await().ignoreExceptions()
-                        .until(() -> safe
-                                ? manage.getStreamInfo("mirror")
-                                                .getStreamState()
-                                                .getLastSequence()
-                                        == 4000
-                                : cluster.log("west_1").contains("Unknown group entry op type")
-                                        && cluster.log("witness_1").contains("Unknown group entry op type"));
+                if (safe) {
+                    await().ignoreExceptions()
+                            .until(() -> management
+                                            .getStreamInfo("mirror")
+                                            .getStreamState()
+                                            .getLastSequence()
+                                    == 4000);
+                } else {
+                    await().ignoreExceptions()
+                            .until(() -> cluster.log("west_1").contains(CRASH_MESSAGE)
+                                    && cluster.log("witness_1").contains(CRASH_MESSAGE));
+                }
             }
             if (safe) {
                 cluster.awaitMetaGroup(view, MEMBERS);
@@ -74,19 +82,19 @@ final class UpgradePathIT {
         }
     }
 
-    /** Creates the mirror, until the server with the new release leads it. */
-    private static void mirror(Client client) throws Exception {
-        var manage = client.connection().jetStreamManagement();
+    /** Recreates the mirror until the upgraded server leads it. */
+    private static void createMirrorLedByUpgradedServer(TestClient client) throws Exception {
+        var management = client.connection().jetStreamManagement();
         var mirror = StreamConfiguration.builder()
                 .name("mirror")
                 .replicas(3)
                 .placement(Placement.builder().tags("spread:1").build())
                 .mirror(Mirror.builder().name("origin").build())
                 .build();
-        manage.addStream(mirror);
-        while (!Streams.leader(client, "mirror").equals(NEW)) {
-            manage.deleteStream("mirror");
-            manage.addStream(mirror);
+        management.addStream(mirror);
+        while (!TestStreams.awaitLeader(client, "mirror").equals(UPGRADED_SERVER)) {
+            management.deleteStream("mirror");
+            management.addStream(mirror);
         }
     }
 }

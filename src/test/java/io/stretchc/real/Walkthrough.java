@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a document with shell blocks promises: every {@code sh} block ends with 0, or with N after {@code <!-- exit N -->};
- * every {@code text} block holds lines of what the last of them printed, in this order; a block after {@code <!-- nats -->}
- * takes the {@code nats} CLI.
+ * The shell blocks of a document, with their expected results. An {@code sh} block exits with 0, or with N after {@code
+ * <!-- exit N -->}. A {@code text} block has lines that the preceding {@code sh} block prints, in this order. A block
+ * after {@code <!-- nats -->} needs the {@code nats} CLI.
  *
  * @param blocks in the order of the document
  */
@@ -17,15 +17,19 @@ record Walkthrough(List<Block> blocks) {
     private static final Pattern FENCE =
             Pattern.compile("(?ms)(?:^<!-- (nats|exit (\\d+)) -->\\n)?^```(sh|text)\\n(.*?)^```$");
 
-    /** A shell script, what it ends with, and the lines that it prints among others. */
-    record Block(String script, int exit, boolean nats, List<String> printed) {
-        /** Each line of it is printed, after the one before it; ids, times and how a leader came to be are not compared, nor what ` ...` leaves out. */
-        void check(String output) {
-            List<String> lines = output.lines().map(Walkthrough::masked).toList();
+    /** A shell script, its exit code, and some of the lines that it prints. */
+    record Block(String script, int exitCode, boolean needsNatsCli, List<String> expectedLines) {
+        /**
+         * Asserts that the output has the expected lines in order. Ignores ids, durations, whether a leader had to be
+         * moved, and the rest of a line that ends with {@code ...}.
+         */
+        void assertPrinted(String output) {
+            List<String> lines =
+                    output.lines().map(Walkthrough::maskVolatileText).toList();
             int from = 0;
-            for (String line : printed) {
+            for (String line : expectedLines) {
                 int at = from;
-                while (at < lines.size() && !is(lines.get(at), masked(line))) {
+                while (at < lines.size() && !matches(lines.get(at), maskVolatileText(line))) {
                     at++;
                 }
                 assertThat(at)
@@ -40,26 +44,26 @@ record Walkthrough(List<Block> blocks) {
 
     static Walkthrough parse(String document) {
         var blocks = new ArrayList<Block>();
-        var m = FENCE.matcher(document);
-        while (m.find()) {
-            if (m.group(3).equals("sh")) {
-                int exit = m.group(2) == null ? 0 : Integer.parseInt(m.group(2));
-                blocks.add(new Block(m.group(4), exit, "nats".equals(m.group(1)), new ArrayList<>()));
+        var fence = FENCE.matcher(document);
+        while (fence.find()) {
+            if (fence.group(3).equals("sh")) {
+                int exit = fence.group(2) == null ? 0 : Integer.parseInt(fence.group(2));
+                blocks.add(new Block(fence.group(4), exit, "nats".equals(fence.group(1)), new ArrayList<>()));
             } else {
-                m.group(4)
+                fence.group(4)
                         .lines()
                         .filter(l -> !l.isBlank())
-                        .forEach(blocks.get(blocks.size() - 1).printed()::add);
+                        .forEach(blocks.get(blocks.size() - 1).expectedLines()::add);
             }
         }
         return new Walkthrough(blocks);
     }
 
-    private static boolean is(String printed, String line) {
+    private static boolean matches(String printed, String line) {
         return line.endsWith(" ...") ? printed.startsWith(line.substring(0, line.length() - 4)) : printed.equals(line);
     }
 
-    private static String masked(String line) {
+    private static String maskVolatileText(String line) {
         return line.stripTrailing()
                 .replaceAll("sha256:[0-9a-f.]+", "sha256:ID")
                 .replaceAll("--approve [0-9a-f]+", "--approve ID")

@@ -1,3 +1,6 @@
-/** Tests that boot real nats-server processes from compiled files and look at what they do. */
+/**
+ * Tests that run stretchc against real nats-server processes. Those tagged {@code long} run only with {@code -Pall}.
+ * Classes run in parallel JVMs, so each needs ports of its own, or the {@code FixedPorts} extension.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.real;

@@ -16,12 +16,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Streams of a test client. */
-final class Streams {
-    private Streams() {}
+/** Creates and inspects streams through a test client. */
+final class TestStreams {
+    private TestStreams() {}
 
-    /** Creates an R3 stream at a tag, as soon as the cluster can, and tells on which servers it lives. */
-    static List<String> place(Client client, String name, @Nullable String tag) {
+    /** Creates an R3 stream on servers with the tag, retrying until the cluster is ready. Returns its servers. */
+    static List<String> createReplicated(TestClient client, String name, @Nullable String tag) {
         var builder =
                 StreamConfiguration.builder().name(name).subjects(name + ".*").replicas(3);
         if (tag != null) {
@@ -29,15 +29,17 @@ final class Streams {
         }
         StreamConfiguration stream = builder.build();
         StreamInfo info = await().pollInterval(Duration.ofMillis(300))
-                .ignoreExceptionsMatching(e -> e instanceof IOException || notReady(e))
+                .ignoreExceptionsMatching(e -> e instanceof IOException || isNotReady(e))
                 .until(
-                        () -> client.connection().jetStreamManagement(patient()).addStream(stream),
+                        () -> client.connection()
+                                .jetStreamManagement(longTimeoutOptions())
+                                .addStream(stream),
                         i -> i.getClusterInfo() != null && i.getClusterInfo().getReplicas() != null);
         return servers(info);
     }
 
-    /** The server that leads a stream, as soon as one does. */
-    static String leader(Client client, String stream) {
+    /** Waits until a stream has a leader, and returns its name. */
+    static String awaitLeader(TestClient client, String stream) {
         return await().pollInterval(Duration.ofMillis(300))
                 .ignoreExceptions()
                 .until(
@@ -49,15 +51,15 @@ final class Streams {
                         l -> l != null && !l.isEmpty());
     }
 
-    private static boolean notReady(Throwable e) {
+    private static boolean isNotReady(Throwable e) {
         return e instanceof JetStreamApiException api && api.getErrorCode() == 503;
     }
 
-    private static JetStreamOptions patient() {
+    private static JetStreamOptions longTimeoutOptions() {
         return JetStreamOptions.builder().requestTimeout(Duration.ofSeconds(10)).build();
     }
 
-    /** Leader and replicas, sorted by name. */
+    /** Returns the leader and the followers, sorted by name. */
     static List<String> servers(StreamInfo info) {
         var cluster = Objects.requireNonNull(info.getClusterInfo(), "a stream of a cluster");
         var replicas = Objects.requireNonNull(cluster.getReplicas(), "replicas");

@@ -7,11 +7,11 @@ import io.nats.client.Nats;
 import io.nats.client.Options;
 import java.time.Duration;
 
-/** A connected test client. */
-record Client(Connection connection) implements AutoCloseable {
-    /** Connects as soon as a server takes the client in. */
-    static Client connect(Options options) {
-        return new Client(await().pollInterval(Duration.ofMillis(200))
+/** A NATS connection for try-with-resources. */
+record TestClient(Connection connection) implements AutoCloseable {
+    /** Connects, retrying until a server accepts the client. */
+    static TestClient connect(Options options) {
+        return new TestClient(await().pollInterval(Duration.ofMillis(200))
                 .ignoreExceptions()
                 .until(() -> Nats.connect(options), c -> c.getStatus() == Connection.Status.CONNECTED));
     }

@@ -10,41 +10,41 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * {@code production.yaml} compiled with keys made here, and everything beside it that the servers want: certificates,
- * what the leaf cluster includes, and the cluster at the other end of its gateways.
+ * {@code production.yaml} compiled with fresh keys, together with what its servers need: certificates, the files that
+ * the leaf cluster includes, and the cluster at the other end of its gateways.
  */
-record Production(
+record ProductionFixture(
         Path out, Certificates certificates, NKey admin, NKey shop, NKey reader, NKey edgeAdmin, NKey edgeAccount) {
     static final Map<String, String> ENVIRONMENT = Map.of("PROD_BILLING_PASSWORD", "billing-secret");
 
-    /** Makes all of it in a directory, which is also where the servers must run. */
-    static Production in(Path home) throws IOException, InterruptedException, GeneralSecurityException {
+    /** Creates all files in a directory, which must also be the working directory of the servers. */
+    static ProductionFixture create(Path home) throws IOException, InterruptedException, GeneralSecurityException {
         NKey admin = NKey.createUser(null);
         NKey shop = NKey.createUser(null);
         NKey reader = NKey.createUser(null);
         NKey edge = NKey.createUser(null);
         NKey edgeAdmin = NKey.createAccount(null);
         NKey edgeAccount = NKey.createAccount(null);
-        Path out = Compiled.topology(
+        Path out = CompiledTopologies.compileFile(
                 "topologies/production.yaml",
                 home,
                 Map.of(
-                        "UABB22DG2FQRLOXXWOKZVDYBFODAHSED727MM6LSAU7K4WWYWDRX25K6", Jwt.key(admin),
-                        "UAXSZVL2K75PQZ2NQTOXGWPVDPOWSBTR63PLA42VQ4CWNIZYQHLB7G22", Jwt.key(shop),
-                        "UC6U62LK4SDF34B2A6GVY2G6SCOASIYP2QAW4NTFZPK36CVGF3JBRYE7", Jwt.key(reader),
-                        "UAU6DH7VELFBLANAQK2YT2NBGAN3RKIX4F2HWYUEGUILQIMJCRAXJIHD", Jwt.key(edge),
-                        "AA7EO4VQK4WUSWBQ4SVID6M2DA3MV6BP43GAPZMYAJC2WJRMJ3M5HYX4", Jwt.key(edgeAccount)));
-        Compiled.text("apac.yaml", apac(Jwt.key(admin), Jwt.key(shop)), home);
-        var certificates = Certificates.in(home.resolve("tls"));
-        for (String name : servers(out)) {
+                        "UABB22DG2FQRLOXXWOKZVDYBFODAHSED727MM6LSAU7K4WWYWDRX25K6", Jwt.publicKey(admin),
+                        "UAXSZVL2K75PQZ2NQTOXGWPVDPOWSBTR63PLA42VQ4CWNIZYQHLB7G22", Jwt.publicKey(shop),
+                        "UC6U62LK4SDF34B2A6GVY2G6SCOASIYP2QAW4NTFZPK36CVGF3JBRYE7", Jwt.publicKey(reader),
+                        "UAU6DH7VELFBLANAQK2YT2NBGAN3RKIX4F2HWYUEGUILQIMJCRAXJIHD", Jwt.publicKey(edge),
+                        "AA7EO4VQK4WUSWBQ4SVID6M2DA3MV6BP43GAPZMYAJC2WJRMJ3M5HYX4", Jwt.publicKey(edgeAccount)));
+        CompiledTopologies.compileText("apac.yaml", apacTopology(Jwt.publicKey(admin), Jwt.publicKey(shop)), home);
+        var certificates = Certificates.createAuthority(home.resolve("tls"));
+        for (String name : findServerNames(out)) {
             certificates.issue(name);
         }
-        operator(out.resolve("PROD/leafs/PROD-EDGE"), edgeAdmin, edgeAccount, edge);
-        return new Production(out, certificates, admin, shop, reader, edgeAdmin, edgeAccount);
+        writeLeafIncludes(out.resolve("PROD/leafs/PROD-EDGE"), edgeAdmin, edgeAccount, edge);
+        return new ProductionFixture(out, certificates, admin, shop, reader, edgeAdmin, edgeAccount);
     }
 
-    /** The cluster at the other end of the gateways; the meta group spans both. */
-    private static String apac(String admin, String shop) {
+    /** Returns the topology of the cluster at the other end of the gateways. The meta group spans both. */
+    private static String apacTopology(String admin, String shop) {
         return """
                 format: 1
                 cluster: { name: PROD-APAC, domain: hub, server_version: 2.12.15 }
@@ -69,7 +69,7 @@ record Production(
                 """.formatted(admin, shop);
     }
 
-    private static List<String> servers(Path out) throws IOException {
+    private static List<String> findServerNames(Path out) throws IOException {
         try (Stream<Path> files = Files.walk(out)) {
             return files.map(f -> f.getFileName().toString())
                     .filter(f -> f.endsWith(".conf") && !f.equals("accounts.conf"))
@@ -79,15 +79,15 @@ record Production(
         }
     }
 
-    /** What the leaf cluster includes: its operator with both accounts, and the nkey it logs in with at the hub. */
-    private static void operator(Path leaf, NKey system, NKey account, NKey login)
+    /** Writes the files that the leaf cluster includes: its operator with both accounts, and its nkey for the hub. */
+    private static void writeLeafIncludes(Path leaf, NKey system, NKey account, NKey hubUser)
             throws IOException, GeneralSecurityException {
-        Files.writeString(leaf.resolve("operator.conf"), operator(system, account));
-        Files.writeString(leaf.resolve("edge-nkey.conf"), "nkey: \"" + new String(login.getSeed()) + "\"\n");
+        Files.writeString(leaf.resolve("operator.conf"), operatorConfig(system, account));
+        Files.writeString(leaf.resolve("edge-nkey.conf"), "nkey: \"" + new String(hubUser.getSeed()) + "\"\n");
     }
 
-    /** The configuration of an operator with two accounts. */
-    static String operator(NKey system, NKey account) throws IOException, GeneralSecurityException {
+    /** Returns the configuration of a new operator with two accounts. */
+    static String operatorConfig(NKey system, NKey account) throws IOException, GeneralSecurityException {
         NKey operator = NKey.createOperator(null);
         return """
                 operator: %s
@@ -99,10 +99,10 @@ record Production(
                 }
                 """.formatted(
                         Jwt.operator(operator, system),
-                        Jwt.key(system),
-                        Jwt.key(system),
-                        Jwt.account(operator, system, true),
-                        Jwt.key(account),
-                        Jwt.account(operator, account, false));
+                        Jwt.publicKey(system),
+                        Jwt.publicKey(system),
+                        Jwt.systemAccount(operator, system),
+                        Jwt.publicKey(account),
+                        Jwt.account(operator, account));
     }
 }

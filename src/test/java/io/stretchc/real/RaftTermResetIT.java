@@ -20,51 +20,51 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * All members of a stream lose their disks, one of them a second time after it had led the stream. Elections begin at one
- * again then, and the meta leader refuses each leader until there were as many as before (2.15.3).
+ * All peers of a stream lose their disks, and one loses it again after it has led the stream. The Raft term then
+ * restarts at one, and the meta leader rejects each new leader until the term has caught up (2.15.3).
  */
 @Tag("long")
-final class LaterElectionsIT {
+final class RaftTermResetIT {
     private static final int PORTS = 28_600;
 
     @Test
-    void theStreamAndItsConsumerGetTheirReplicasBack(@TempDir Path home) throws Exception {
-        try (LostSites lab = LostSites.up(home, PORTS, "2.15.3")) {
+    void aStreamAndItsConsumerRegainTheirReplicasAfterATermReset(@TempDir Path home) throws Exception {
+        try (SiteLossLab lab = SiteLossLab.up(home, PORTS, "2.15.3")) {
             LabEnv acc1 =
-                    LabEnv.parse(lab.good("lab", "env", "--account", "acc1").out());
-            try (var client = Client.connect(acc1.options())) {
-                create(client.connection().jetStreamManagement());
+                    LabEnv.parse(lab.runOk("lab", "env", "--account", "acc1").out());
+            try (var client = TestClient.connect(acc1.options())) {
+                createStreamAndConsumer(client.connection().jetStreamManagement());
             }
-            lab.good("lab", "kill", "us");
-            lab.good("lab", "wipe", "us");
-            // the first plan cannot know the stream, since there is no leader that lists it
+            lab.runOk("lab", "kill", "us");
+            lab.runOk("lab", "wipe", "us");
+            // The first plan cannot include the stream, because no meta leader lists it.
             await().atMost(Duration.ofMinutes(3)).until(() -> {
-                lab.good(
+                lab.runOk(
                         "plan", "--lost", "us", lab.topology(), "-o", lab.plan().toString());
                 return lab.apply("--no-copy-stores").code() == 0;
             });
 
-            lab.good("lab", "start", "us_3", "--no-wait");
-            await().atMost(Duration.ofMinutes(2)).until(() -> elections(home) >= 3);
-            lab.good("lab", "kill", "us_3");
-            lab.good("lab", "wipe", "us_3");
+            lab.runOk("lab", "start", "us_3", "--no-wait");
+            await().atMost(Duration.ofMinutes(2)).until(() -> countElections(home) >= 3);
+            lab.runOk("lab", "kill", "us_3");
+            lab.runOk("lab", "wipe", "us_3");
 
-            var said = new StringBuilder();
-            await().atMost(Duration.ofMinutes(8)).until(() -> back(lab, said));
-            assertThat(said)
+            var output = new StringBuilder();
+            await().atMost(Duration.ofMinutes(8)).until(() -> tryConverge(lab, output));
+            assertThat(output)
                     .contains("the meta leader refuses the leader of a stream or consumer: it is elected again");
-            try (var client = Client.connect(acc1.options())) {
+            try (var client = TestClient.connect(acc1.options())) {
                 JetStreamManagement streams = client.connection().jetStreamManagement();
-                assertThat(replicas(streams.getStreamInfo("LATE").getClusterInfo()))
+                assertThat(followers(streams.getStreamInfo("LATE").getClusterInfo()))
                         .hasSize(2)
                         .allMatch(Replica::isCurrent);
-                assertThat(replicas(streams.getConsumerInfo("LATE", "reader").getClusterInfo()))
+                assertThat(followers(streams.getConsumerInfo("LATE", "reader").getClusterInfo()))
                         .hasSize(2);
             }
         }
     }
 
-    private static void create(JetStreamManagement streams) throws Exception {
+    private static void createStreamAndConsumer(JetStreamManagement streams) throws Exception {
         streams.addStream(StreamConfiguration.builder()
                 .name("LATE")
                 .subjects("late")
@@ -75,7 +75,7 @@ final class LaterElectionsIT {
                 "LATE", ConsumerConfiguration.builder().durable("reader").build());
     }
 
-    private static long elections(Path home) throws IOException {
+    private static long countElections(Path home) throws IOException {
         try (Stream<Path> files = Files.walk(home.resolve("state/lab"))) {
             Path log = files.filter(f -> f.toString().endsWith("us_3.log"))
                     .findFirst()
@@ -87,26 +87,30 @@ final class LaterElectionsIT {
         }
     }
 
-    /** Does what is due; returns whether nothing is. */
-    private static boolean back(LostSites lab, StringBuilder said) throws IOException {
+    /**
+     * Plans and applies the next change, and appends the output of {@code apply}.
+     *
+     * @return true if there was nothing left to plan
+     */
+    private static boolean tryConverge(SiteLossLab lab, StringBuilder output) throws IOException {
         Files.deleteIfExists(lab.plan());
-        Stretchc planned = lab.run("plan", lab.topology(), "-o", lab.plan().toString());
+        CommandRun planned = lab.run("plan", lab.topology(), "-o", lab.plan().toString());
         if (!Files.exists(lab.plan())) {
             return planned.code() == 0;
         }
-        said.append(lab.run(
+        output.append(lab.run(
                         "apply",
                         lab.plan().toString(),
                         "--topology",
                         lab.topology(),
                         "--no-copy-stores",
                         "--approve",
-                        lab.id())
+                        lab.planId())
                 .err());
         return false;
     }
 
-    private static List<Replica> replicas(ClusterInfo group) {
+    private static List<Replica> followers(ClusterInfo group) {
         return group.getReplicas() == null ? List.of() : group.getReplicas();
     }
 }

@@ -4,35 +4,35 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Assumptions;
 
-/** What a machine must permit before a lab can have networks of its own. */
-final class Networks {
-    private Networks() {}
+/** Skips tests on machines that cannot give a lab its own networks. */
+final class NetworkAssumptions {
+    private NetworkAssumptions() {}
 
     /** Skips the test where no network namespace can be made. */
-    static void assume() throws IOException, InterruptedException {
-        String probe = "probe-" + ProcessHandle.current().pid(); // tests run at the same time
+    static void assumeNamespaces() throws IOException, InterruptedException {
+        String probe = "probe-" + ProcessHandle.current().pid(); // Other JVMs probe at the same time.
         Assumptions.assumeTrue(
-                answers("ip", "netns", "add", probe) && answers("ip", "netns", "del", probe),
+                succeeds("ip", "netns", "add", probe) && succeeds("ip", "netns", "del", probe),
                 "network namespaces take Linux, iproute2 and root");
     }
 
-    /** Skips the test where sites cannot be put apart either. */
+    /** Skips the test unless the machine can also add latency between sites. */
     static void assumeDistance() throws IOException, InterruptedException {
-        assume();
+        assumeNamespaces();
         Assumptions.assumeTrue(
-                answers("sh", "-c", "command -v vde_switch && command -v wirefilter"),
+                succeeds("sh", "-c", "command -v vde_switch && command -v wirefilter"),
                 "distance takes the Debian packages vde-switch and vde-wirefilter");
     }
 
-    /** What a shell command prints. */
-    static String say(String command) throws IOException, InterruptedException {
+    /** Runs a shell command and returns its standard output. */
+    static String runShell(String command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder("sh", "-c", command).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
-        return said;
+        return output;
     }
 
-    private static boolean answers(String... command) throws IOException, InterruptedException {
+    private static boolean succeeds(String... command) throws IOException, InterruptedException {
         try {
             return new ProcessBuilder(command)
                             .redirectErrorStream(true)

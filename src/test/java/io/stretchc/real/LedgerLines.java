@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A ledger as a test reads it, by its own means. */
-record LedgerFileLines(Path file) {
-    /** Writer and counter of each message that a stream has acknowledged so far. */
+/** Reads the ledger of a load without the codec under test. */
+record LedgerLines(Path file) {
+    /** Returns {@code WRITER:COUNTER} for each message that the stream has acknowledged so far. */
     Set<String> acked(String stream) {
         var acked = new TreeSet<String>();
         try {
             String text = Files.readString(file);
             text.substring(0, text.lastIndexOf('\n') + 1).lines().forEach(line -> {
                 if (line.startsWith("{\"entry\":\"ack\"")) {
-                    JsonNode entry = SystemView.json(line);
+                    JsonNode entry = SystemView.parseJson(line);
                     if (entry.path("stream").asText().equals(stream)) {
                         acked.add(entry.path("writer").asText() + ":"
                                 + entry.path("n").asLong());

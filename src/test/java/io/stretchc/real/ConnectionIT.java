@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whose certificate it is, and which servers a login reaches. */
-final class LoginIT {
+/** Connecting to real servers: certificate checks, the choice among addresses, and JWTs. */
+final class ConnectionIT {
     private static final String VERSION = "2.12.15";
     private static final String USERS = """
             system_account: SYS
@@ -41,7 +41,7 @@ final class LoginIT {
     @TempDir
     private Path home = Path.of("");
 
-    private RealServer server(String name, int port, String more) throws IOException {
+    private RealServer startServer(String name, int port, String more) throws IOException {
         Files.writeString(
                 home.resolve(name + ".conf"), "server_name: " + name + "\nlisten: \"127.0.0.1:" + port + "\"\n" + more);
         RealServer server = RealServer.start(Binaries.of(VERSION), home, name + ".conf", home, Map.of());
@@ -53,21 +53,21 @@ final class LoginIT {
         return server;
     }
 
-    private static String tls(String name) {
+    private static String tlsBlock(String name) {
         return "tls { cert_file: tls/" + name + ".crt, key_file: tls/" + name + ".key }\n";
     }
 
-    private Stretchc observe(String url, String... more) {
-        var words = new java.util.ArrayList<>(List.of("observe", "--server", url, "--tlsca", home + "/tls/ca.crt"));
-        words.addAll(List.of(more));
-        return Stretchc.run(Map.of("HOME", home.toString()), words.toArray(String[]::new));
+    private CommandRun observe(String url, String... more) {
+        var arguments = new ArrayList<>(List.of("observe", "--server", url, "--tlsca", home + "/tls/ca.crt"));
+        arguments.addAll(List.of(more));
+        return CommandRun.run(Map.of("HOME", home.toString()), arguments.toArray(String[]::new));
     }
 
     @Test
     void aCertificateForAnotherHostIsRefused() throws Exception {
-        Certificates.in(home.resolve("tls")).issue("n1", "DNS:n1.example.com", 2);
-        try (var n1 = server("n1", 24511, tls("n1") + USERS + "debug: true\n")) {
-            Stretchc refused = observe("tls://sys:right@127.0.0.1:24511");
+        Certificates.createAuthority(home.resolve("tls")).issue("n1", "DNS:n1.example.com", 2);
+        try (var n1 = startServer("n1", 24511, tlsBlock("n1") + USERS + "debug: true\n")) {
+            CommandRun refused = observe("tls://sys:right@127.0.0.1:24511");
 
             assertThat(refused.code()).isEqualTo(6);
             assertThat(refused.err())
@@ -82,27 +82,30 @@ final class LoginIT {
     }
 
     @Test
-    void anExpiredCertificateIsCalledSo() throws Exception {
-        Certificates.in(home.resolve("tls")).issue("n1", "IP:127.0.0.1", -1);
-        try (var n1 = server("n1", 24512, tls("n1") + USERS)) {
-            Stretchc refused = observe("tls://sys:right@127.0.0.1:24512");
+    void anExpiredCertificateIsReportedAsExpired() throws Exception {
+        Certificates.createAuthority(home.resolve("tls")).issue("n1", "IP:127.0.0.1", -1);
+        try (var n1 = startServer("n1", 24512, tlsBlock("n1") + USERS)) {
+            CommandRun refused = observe("tls://sys:right@127.0.0.1:24512");
 
-            assertThat(n1.alive()).isTrue();
+            assertThat(n1.isAlive()).isTrue();
             assertThat(refused.code()).isEqualTo(6);
             assertThat(refused.err()).contains("certificate has expired, at ");
         }
     }
 
-    /** The cluster announces the second server by its IP address, for which there is no certificate, and without a login. */
+    /**
+     * The cluster announces the second server without credentials, and by an IP address that the certificate does not
+     * cover.
+     */
     @Test
-    void theConnectionGoesOnOverAServerThatTheClusterAnnounced() throws Exception {
-        Certificates.in(home.resolve("tls")).issue("n", "DNS:localhost", 2);
-        String cluster =
-                tls("n") + USERS + "cluster { name: C, listen: \"127.0.0.1:%d\", routes: [\"nats://127.0.0.1:%d\"] }\n";
-        try (var n1 = server("n1", 24513, cluster.formatted(24523, 24524));
-                var n2 = server("n2", 24514, cluster.formatted(24524, 24523))) {
+    void theConnectionFailsOverToAServerThatTheClusterAnnounced() throws Exception {
+        Certificates.createAuthority(home.resolve("tls")).issue("n", "DNS:localhost", 2);
+        String cluster = tlsBlock("n") + USERS
+                + "cluster { name: C, listen: \"127.0.0.1:%d\", routes: [\"nats://127.0.0.1:%d\"] }\n";
+        try (var n1 = startServer("n1", 24513, cluster.formatted(24523, 24524));
+                var n2 = startServer("n2", 24514, cluster.formatted(24524, 24523))) {
             var login = new Login(List.of("tls://sys:right@localhost:24513"), (String) null, null)
-                    .with(new TlsFiles(home + "/tls/ca.crt", null, null, null, false));
+                    .with(new TlsFiles(home + "/tls/ca.crt", null, null, null, /* first= */ false));
             Connection connection = Connector.connect(login, o -> o);
             try {
                 await().atMost(Duration.ofSeconds(20))
@@ -110,7 +113,7 @@ final class LoginIT {
 
                 n1.kill();
 
-                assertThat(n2.alive()).isTrue();
+                assertThat(n2.isAlive()).isTrue();
                 await().atMost(Duration.ofSeconds(20))
                         .untilAsserted(() -> assertThat(connection.getConnectedUrl())
                                 .asString()
@@ -127,11 +130,11 @@ final class LoginIT {
         }
     }
 
-    /** A server of a lost site refuses nothing, so that waiting for it takes seconds. */
+    /** A server of a lost site does not refuse connections, so each attempt takes seconds. */
     @Test
-    void aSilentAddressIsAskedOnceForAllAccounts() throws Exception {
-        var visits = new AtomicInteger();
-        try (var n1 = server("n1", 24517, """
+    void anUnresponsiveAddressIsTriedOnceForAllAccounts() throws Exception {
+        var connectionAttempts = new AtomicInteger();
+        try (var n1 = startServer("n1", 24517, """
                         system_account: SYS
                         accounts {
                           SYS { users: [{ user: SYS, password: right }] }
@@ -139,18 +142,18 @@ final class LoginIT {
                           DEF { users: [{ user: DEF, password: right }] }
                         }
                         """);
-                var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            var guests = new ArrayList<Socket>(); // nobody hangs up
+                var unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            var accepted = new ArrayList<Socket>(); // Keeps the connections open.
             Threads.start("silent", () -> {
                 try {
-                    while (guests.add(silent.accept())) {
-                        visits.incrementAndGet();
+                    while (accepted.add(unresponsive.accept())) {
+                        connectionAttempts.incrementAndGet();
                     }
                 } catch (IOException e) {
-                    // the test is over
+                    // The test has closed the listener.
                 }
             });
-            List<String> urls = List.of("nats://127.0.0.1:" + silent.getLocalPort(), "nats://127.0.0.1:24517");
+            List<String> urls = List.of("nats://127.0.0.1:" + unresponsive.getLocalPort(), "nats://127.0.0.1:24517");
             var logins = new Logins(
                     new Login(urls, "SYS", "right"),
                     new TreeMap<>(
@@ -163,18 +166,18 @@ final class LoginIT {
                         accounts.query("ABC").serverId(), accounts.query("DEF").serverId());
                 accounts.transfer("ABC");
 
-                assertThat(n1.alive()).isTrue();
+                assertThat(n1.isAlive()).isTrue();
                 assertThat(servers).containsOnly(system.serverId());
-                assertThat(visits).hasValue(1);
+                assertThat(connectionAttempts).hasValue(1);
             }
         }
     }
 
-    /** The first address of the name leads nowhere. */
+    /** No server listens on the first address of the name. */
     @Test
-    void aNameIsTriedAtAllItsAddresses() throws Exception {
+    void aHostNameIsTriedAtAllItsAddresses() throws Exception {
         Path hosts = Files.writeString(home.resolve("hosts"), "127.0.0.7 both.test\n127.0.0.1 both.test\n");
-        try (var n1 = server("n1", 24515, USERS)) {
+        try (var n1 = startServer("n1", 24515, USERS)) {
             Path log = home.resolve("log");
             Process process = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
@@ -191,14 +194,14 @@ final class LoginIT {
                     .start();
 
             assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(n1.alive()).isTrue();
+            assertThat(n1.isAlive()).isTrue();
             assertThat(process.exitValue()).as(Files.readString(log)).isZero();
         }
     }
 
-    /** Such a JWT does not fit into the line that the library makes room for. */
+    /** The JWT exceeds the client library's default limit for a control line. */
     @Test
-    void aLongJwtLogsIn() throws Exception {
+    void aLongJwtAuthenticates() throws Exception {
         NKey operator = NKey.createOperator(null);
         NKey system = NKey.createAccount(null);
         NKey user = NKey.createUser(null);
@@ -210,15 +213,18 @@ final class LoginIT {
                 resolver: MEMORY
                 resolver_preload { %s: "%s" }
                 """.formatted(
-                Jwt.operator(operator, system), Jwt.key(system), Jwt.key(system), Jwt.account(operator, system, true));
-        try (var n1 = server("n1", 24516, accounts)) {
+                        Jwt.operator(operator, system),
+                        Jwt.publicKey(system),
+                        Jwt.publicKey(system),
+                        Jwt.systemAccount(operator, system));
+        try (var n1 = startServer("n1", 24516, accounts)) {
             Connection connection = Connector.connect(
                     new Login(List.of("nats://127.0.0.1:24516"), (String) null, null)
                             .with(new Credentials.UserJwt(jwt, new String(user.getSeed()))),
                     o -> o);
             connection.close();
 
-            assertThat(n1.alive()).isTrue();
+            assertThat(n1.isAlive()).isTrue();
         }
     }
 }

@@ -16,20 +16,20 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
- * A lab of the walkthrough's topology that has lost {@code us}, a plan to recover it, and {@code apply}: here, and as a
- * process that can be killed. The stream {@code foo} has {@link #messages()} messages, of which a ledger tells.
+ * A lab of {@code stretch.yaml} for tests that lose the site {@code us} and recover from it. {@code apply} runs in this
+ * JVM, or as a process that can be killed. The stream {@code foo} has {@link #messages()} messages, which a ledger
+ * records.
  */
-final class LostSites implements AutoCloseable {
+final class SiteLossLab implements AutoCloseable {
     private final Path home;
     private final Map<String, String> environment = new TreeMap<>(System.getenv());
     private final Path topology;
     private final Path plan;
     private long messages;
 
-    private LostSites(Path home, UnaryOperator<String> change) throws IOException {
+    private SiteLossLab(Path home, UnaryOperator<String> change) throws IOException {
         this.home = home;
         this.topology = home.resolve("topology.yaml");
         this.plan = home.resolve("plan.yaml");
@@ -37,16 +37,16 @@ final class LostSites implements AutoCloseable {
         Files.writeString(topology, change.apply(Files.readString(Path.of("topologies/stretch.yaml"))));
     }
 
-    /** A lab whose stream has messages on all of its replicas. */
-    static LostSites up(Path home, int ports, String version) throws IOException {
+    /** Starts the lab, and waits until all replicas of {@code foo} have its messages. */
+    static SiteLossLab up(Path home, int ports, String version) throws IOException {
         return up(home, ports, version, topology -> topology);
     }
 
-    /** The same with a changed topology. */
-    static LostSites up(Path home, int ports, String version, UnaryOperator<String> change) throws IOException {
-        var lab = new LostSites(home, change);
-        lab.good("lab", "up", lab.topology(), "--ports", Integer.toString(ports), "--server-version", version);
-        lab.good(
+    /** Starts the lab from an edited topology, and waits until all replicas of {@code foo} have its messages. */
+    static SiteLossLab up(Path home, int ports, String version, UnaryOperator<String> change) throws IOException {
+        var lab = new SiteLossLab(home, change);
+        lab.runOk("lab", "up", lab.topology(), "--ports", Integer.toString(ports), "--server-version", version);
+        lab.runOk(
                 "lab",
                 "load",
                 lab.topology(),
@@ -71,70 +71,71 @@ final class LostSites implements AutoCloseable {
         return lab;
     }
 
-    /** The site dies, and a plan says what to do. */
-    void lose() throws IOException {
-        good("lab", "kill", "us");
-        good("plan", "recover", "--lost", "us", topology(), "-o", plan.toString());
+    /** Kills the site {@code us}, and writes the recovery plan. */
+    void loseSiteAndPlan() throws IOException {
+        runOk("lab", "kill", "us");
+        runOk("plan", "recover", "--lost", "us", topology(), "-o", plan.toString());
     }
 
-    /** A command in this process. */
-    Stretchc run(String... words) {
-        return Stretchc.run(environment, words);
+    /** Runs a command in this JVM. */
+    CommandRun run(String... arguments) {
+        return CommandRun.run(environment, arguments);
     }
 
-    /** A command in this process that must do what it is told. */
-    Stretchc good(String... words) {
-        Stretchc ran = run(words);
-        assertThat(ran.code()).as(String.join(" ", words) + "\n" + ran).isZero();
-        return ran;
+    /** Runs a command in this JVM, and asserts that it succeeds. */
+    CommandRun runOk(String... arguments) {
+        CommandRun result = run(arguments);
+        assertThat(result.code())
+                .as(String.join(" ", arguments) + "\n" + result)
+                .isZero();
+        return result;
     }
 
-    /** {@code apply} with all that it asks for, in this process. */
-    Stretchc apply(String... more) throws IOException {
-        return run(words(more).toArray(String[]::new));
+    /** Applies the plan in this JVM, with its approval and the attestation that the site is lost. */
+    CommandRun apply(String... options) throws IOException {
+        return run(applyArguments(options).toArray(String[]::new));
     }
 
-    /** {@code apply} with all that it asks for, as a process of its own. */
-    Process start(String... more) throws IOException {
-        return start(List.of(), more);
+    /** Starts {@code apply} as a process, with its approval and the attestation that the site is lost. */
+    Process startApply(String... options) throws IOException {
+        return startApply(List.of(), options);
     }
 
-    /** {@code apply} as what another command starts. */
-    Process start(List<String> before, String... more) throws IOException {
-        var command = new ArrayList<>(before);
-        command.addAll(List.of("env", "--default-signal=INT")); // a shell gives background jobs SIGINT ignored
+    /** Starts {@code apply} through a wrapper command, such as a shell that sets a limit. */
+    Process startApply(List<String> wrapper, String... options) throws IOException {
+        var command = new ArrayList<>(wrapper);
+        command.addAll(List.of("env", "--default-signal=INT")); // Background jobs of a shell ignore SIGINT.
         command.add("./stretchc");
-        command.addAll(words(more));
+        command.addAll(applyArguments(options));
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(said().toFile()));
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(applyOutput().toFile()));
         builder.environment().putAll(environment);
-        builder.environment().put("STRETCHC_JAVA_OPTS", "-XX:-UsePerfData"); // a file as well, where files are limited
+        builder.environment().put("STRETCHC_JAVA_OPTS", "-XX:-UsePerfData"); // Its file would hit a size limit.
         return builder.start();
     }
 
-    private List<String> words(String... more) throws IOException {
-        var words = new ArrayList<>(List.of(
+    private List<String> applyArguments(String... options) throws IOException {
+        var arguments = new ArrayList<>(List.of(
                 "apply",
                 plan.toString(),
                 "--approve",
-                id().substring(0, 12),
+                planId().substring(0, 12),
                 "--attest-lost",
                 "us",
                 "--reason",
                 "a test"));
-        words.addAll(Arrays.asList(more));
-        return words;
+        arguments.addAll(Arrays.asList(options));
+        return arguments;
     }
 
-    /** What processes of {@code apply} said. */
-    Path said() {
+    /** Returns the file to which all {@code apply} processes append their output. */
+    Path applyOutput() {
         return home.resolve("said.txt");
     }
 
-    /** Digits of the plan's id. */
-    String id() throws IOException {
-        return Files.readString(plan).replaceAll("(?s).*\nid: \"sha256:(\\w+)\".*", "$1");
+    String planId() throws IOException {
+        return PlanFiles.readId(plan);
     }
 
     String topology() {
@@ -157,13 +158,12 @@ final class LostSites implements AutoCloseable {
         return home.resolve("ledger.jsonl").toString();
     }
 
-    /** How many messages the stream has. */
     long messages() {
         return messages;
     }
 
-    /** Whole lines of the journal. */
-    List<JsonNode> entries() throws IOException {
+    /** Returns the entries of the journal, without an incomplete last line. */
+    List<JsonNode> journalEntries() throws IOException {
         if (!Files.exists(journal())) {
             return List.of();
         }
@@ -171,25 +171,25 @@ final class LostSites implements AutoCloseable {
         var entries = new ArrayList<JsonNode>();
         for (String line : text.substring(0, text.lastIndexOf('\n') + 1).split("\n", -1)) {
             if (!line.isEmpty()) {
-                entries.add(SystemView.json(line));
+                entries.add(SystemView.parseJson(line));
             }
         }
         return entries;
     }
 
-    /** Entries of a kind, as {@code EVENT STEP}. */
-    List<String> events(String event) throws IOException {
-        return entries().stream()
+    /** Returns the journal entries of one kind, each as {@code EVENT STEP}. */
+    List<String> journalEvents(String event) throws IOException {
+        return journalEntries().stream()
                 .filter(e -> e.path("event").asText().equals(event))
                 .map(e -> event + " " + e.path("step").asText())
                 .toList();
     }
 
-    /** The cluster as it is. */
+    /** Returns a fresh snapshot of the cluster. */
     JsonNode observe() throws IOException {
         Path file = home.resolve("observed.json");
-        good("observe", topology(), "-o", file.toString());
-        return SystemView.json(Files.readString(file));
+        runOk("observe", topology(), "-o", file.toString());
+        return SystemView.parseJson(Files.readString(file));
     }
 
     private JsonNode stream() throws IOException {
@@ -197,47 +197,47 @@ final class LostSites implements AutoCloseable {
     }
 
     private static JsonNode stream(JsonNode snapshot, String name) {
-        for (JsonNode s : snapshot.path("streams")) {
-            if (s.path("name").asText().equals(name)) {
-                return s;
+        for (JsonNode stream : snapshot.path("streams")) {
+            if (stream.path("name").asText().equals(name)) {
+                return stream;
             }
         }
-        return SystemView.json("{}");
+        return SystemView.parseJson("{}");
     }
 
-    /** Returns whether the server leads the stream. */
-    boolean led(String server) throws IOException {
+    boolean isLeader(String server) throws IOException {
         return stream().path("now").path("leader").asText().equals(server);
     }
 
-    /** The last sequence of each copy. */
+    /** Returns the last sequence of each replica of {@code foo}. */
     List<Long> lastSequences() throws IOException {
-        return copies(stream(), "last_sequence");
+        return replicaValues(stream(), "last_sequence");
     }
 
-    /** The same for another stream. */
+    /** Returns the last sequence of each replica of a stream. */
     List<Long> lastSequences(String stream) throws IOException {
-        return copies(stream(observe(), stream), "last_sequence");
+        return replicaValues(stream(observe(), stream), "last_sequence");
     }
 
-    private static List<Long> copies(JsonNode stream, String field) {
+    private static List<Long> replicaValues(JsonNode stream, String field) {
         var all = new ArrayList<Long>();
         stream.path("now").path("copies").forEach(c -> all.add(c.path(field).asLong()));
         return all;
     }
 
-    /** The members of the meta group. */
-    SortedSet<String> members() throws IOException {
+    SortedSet<String> metaPeers() throws IOException {
         return names(observe().path("meta").path("members"));
     }
 
-    /** The members of the stream. */
-    SortedSet<String> replicas() throws IOException {
+    SortedSet<String> streamPeers() throws IOException {
         return names(stream().path("members"));
     }
 
-    /** What no refused command may change: who runs, who is a member, where streams live and what they hold. */
-    String state() throws IOException {
+    /**
+     * Describes what a refused command must not change: the running servers, the meta peers, and the configuration,
+     * peers and messages of {@code foo}.
+     */
+    String describeState() throws IOException {
         JsonNode snapshot = observe();
         JsonNode stream = stream(snapshot, "foo");
         return names(snapshot.path("servers")) + " "
@@ -251,22 +251,30 @@ final class LostSites implements AutoCloseable {
         return names;
     }
 
-    /** That the plan came to the end that it has when nothing happens, and that every message is on every replica. */
+    /**
+     * Asserts that the plan finished as it does without faults, that every replica has every message, and that no peer
+     * was removed twice.
+     */
     void assertRecovered(List<String> members) throws IOException {
-        assertThat(entries().get(entries().size() - 1).path("event").asText()).isEqualTo("finished");
-        assertThat(entries().get(entries().size() - 1).path("broken")).isEmpty();
+        assertThat(journalEntries()
+                        .get(journalEntries().size() - 1)
+                        .path("event")
+                        .asText())
+                .isEqualTo("finished");
+        assertThat(journalEntries().get(journalEntries().size() - 1).path("broken"))
+                .isEmpty();
         JsonNode snapshot = observe();
         assertThat(names(snapshot.path("servers"))).containsExactlyElementsOf(members);
         assertThat(names(snapshot.path("meta").path("members"))).containsExactlyElementsOf(members);
         JsonNode stream = stream(snapshot, "foo");
         assertThat(stream.path("placement_tags").toString()).isEqualTo("[\"dc:2\"]");
         assertThat(names(stream.path("members"))).containsExactly("emea_1", "emea_2", "emea_3");
-        assertThat(copies(stream, "last_sequence")).containsExactly(messages, messages, messages);
-        assertThat(copies(stream, "messages")).containsExactly(messages, messages, messages);
-        audited();
-        for (String step : new TreeSet<>(events("done"))) {
+        assertThat(replicaValues(stream, "last_sequence")).containsExactly(messages, messages, messages);
+        assertThat(replicaValues(stream, "messages")).containsExactly(messages, messages, messages);
+        assertNoMessageLost();
+        for (String step : new TreeSet<>(journalEvents("done"))) {
             String name = step.substring("done ".length());
-            long removed = entries().stream()
+            long removed = journalEntries().stream()
                     .filter(e -> e.path("event").asText().equals("reply")
                             && e.path("step").asText().equals(name)
                             && name.startsWith("remove-")
@@ -276,26 +284,18 @@ final class LostSites implements AutoCloseable {
         }
     }
 
-    /** That every message that was acknowledged is there. */
-    void audited() {
-        Stretchc audit = audit();
+    void assertNoMessageLost() {
+        CommandRun audit = audit();
         assertThat(audit.code()).as(audit.toString()).isZero();
         assertThat(audit.out()).startsWith("0 acknowledged messages are lost");
     }
 
-    Stretchc audit() {
+    CommandRun audit() {
         return run("lab", "audit", topology(), "--ledger", ledger());
     }
 
-    /** Whatever a test leaves, this ends; only what has a configuration below the test's own directory. */
     @Override
     public void close() {
-        ProcessHandle.allProcesses()
-                .filter(p -> p.info()
-                        .arguments()
-                        .map(Stream::of)
-                        .orElseGet(Stream::empty)
-                        .anyMatch(a -> a.startsWith(home.toString())))
-                .forEach(ProcessHandle::destroyForcibly);
+        TestProcesses.killAllUnder(home);
     }
 }

@@ -11,32 +11,32 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server of a lost site that starts by itself after its removal: minutes later it is a member again (2.15.1). */
+/** A server of a lost site that starts after its removal becomes a meta peer again within minutes (2.15.1). */
 @Tag("long")
 @DisabledOnOs(OS.WINDOWS)
-final class MemberAgainIT {
+final class RemovedPeerRejoinsIT {
     private static final int PORTS = 18_700;
 
     @Test
-    void theNextApplyRemovesItAgain(@TempDir Path home) throws Exception {
-        try (var lab = LostSites.up(home, PORTS, "2.15.1")) {
-            lab.lose();
+    void theNextApplyRemovesAPeerThatRejoinedAfterItsRemoval(@TempDir Path home) throws Exception {
+        try (var lab = SiteLossLab.up(home, PORTS, "2.15.1")) {
+            lab.loseSiteAndPlan();
             assertThat(lab.apply("--pause-after", "remove-us_3").code()).isEqualTo(5);
             assertThat(lab.run("lab", "start", "us_1").err())
                     .contains("`us_1` runs, but was removed from the meta group");
             await().atMost(Duration.ofMinutes(7))
                     .pollInterval(Duration.ofSeconds(5))
-                    .until(() -> lab.members().contains("us_1"));
+                    .until(() -> lab.metaPeers().contains("us_1"));
 
-            Stretchc refused = lab.apply();
+            CommandRun refused = lab.apply();
             assertThat(refused.code()).as(refused.toString()).isEqualTo(4);
             assertThat(refused.err()).contains("After its removal, `us_1` became a member of the meta group again.");
 
-            lab.good("lab", "kill", "us_1");
-            Stretchc done = lab.apply();
+            lab.runOk("lab", "kill", "us_1");
+            CommandRun done = lab.apply();
             assertThat(done.code()).as(done.toString()).isZero();
             assertThat(done.err()).contains("It is removed again.");
-            assertThat(lab.members()).containsExactly("emea_1", "emea_2", "emea_3");
+            assertThat(lab.metaPeers()).containsExactly("emea_1", "emea_2", "emea_3");
         }
     }
 }

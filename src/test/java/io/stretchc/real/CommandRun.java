@@ -8,9 +8,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
 
-/** What a command line of the product said, and how it ended. */
-record Stretchc(int code, String out, String err) {
-    static Stretchc run(Map<String, String> environment, String... arguments) {
+/** The exit code and output of a stretchc command that ran in this JVM. */
+record CommandRun(int code, String out, String err) {
+    static CommandRun run(Map<String, String> environment, String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
         int code = Main.run(
@@ -21,6 +21,6 @@ record Stretchc(int code, String out, String err) {
                 Terminal.NONE,
                 arguments);
         JsonOutput.check(out.toString(), arguments);
-        return new Stretchc(code, out.toString(), err.toString());
+        return new CommandRun(code, out.toString(), err.toString());
     }
 }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,15 +20,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters that cannot be looked at, or lie: one clear sentence each, the right exit code, in time. */
-final class BadWorldIT {
+/**
+ * Runs {@code observe} against endpoints that are unreachable, misconfigured or send garbage. Each must end promptly
+ * with one error message and the right exit code.
+ */
+final class ObserveErrorsIT {
     private static final String VERSION = "2.12.15";
     private static final List<String> CREDENTIALS = List.of("--user", "sys", "--password", "right");
 
     @TempDir
     private Path home = Path.of("");
 
-    private RealServer server(String name, int port, String more) throws IOException {
+    private RealServer startServer(String name, int port, String more) throws IOException {
         Files.createDirectories(home.resolve("servers"));
         Files.writeString(home.resolve("servers/" + name + ".conf"), """
             server_name: %s
@@ -42,17 +46,17 @@ final class BadWorldIT {
         return RealServer.start(Binaries.of(VERSION), home, "servers/" + name + ".conf", home, Map.of());
     }
 
-    private static String cluster(String name, int port, String routes) {
+    private static String clusterBlock(String name, int port, String routes) {
         return "cluster { name: " + name + ", listen: \"127.0.0.1:" + port + "\", routes: [" + routes + "] }";
     }
 
-    private Stretchc observe(String urls, String... more) {
-        var arguments = new java.util.ArrayList<String>(List.of("observe", "--server", urls));
+    private CommandRun observe(String urls, String... more) {
+        var arguments = new ArrayList<String>(List.of("observe", "--server", urls));
         arguments.addAll(List.of(more));
-        return Stretchc.run(Map.of("HOME", home.toString()), arguments.toArray(String[]::new));
+        return CommandRun.run(Map.of("HOME", home.toString()), arguments.toArray(String[]::new));
     }
 
-    private Stretchc login(String urls) {
+    private CommandRun observeAsSystem(String urls) {
         return observe(urls, CREDENTIALS.toArray(String[]::new));
     }
 
@@ -65,7 +69,7 @@ final class BadWorldIT {
         });
     }
 
-    private static void assertSentence(Stretchc run, int code, String... parts) {
+    private static void assertOneError(CommandRun run, int code, String... parts) {
         assertThat(run.code()).as(run.err()).isEqualTo(code);
         assertThat(run.err().lines().filter(l -> l.startsWith("stretchc: "))).hasSize(1);
         assertThat(run.err()).contains(parts).doesNotContain("Exception").doesNotContain("right");
@@ -73,47 +77,55 @@ final class BadWorldIT {
     }
 
     @Test
-    void aLoginThatLeadsNowhere() throws Exception {
-        try (var ignored = server("lone", 16310, "")) {
-            assertThat(ignored.alive()).isTrue();
+    void wrongCredentialsAndAddressesEachGiveOneError() throws Exception {
+        try (var server = startServer("lone", 16310, "")) {
+            assertThat(server.isAlive()).isTrue();
             awaitGreeting(16310);
             String url = "nats://127.0.0.1:16310";
 
-            assertSentence(observe(url, "--user", "sys", "--password", "wrong"), 6, "refuses the credentials");
-            assertSentence(observe(url), 6, "refuses the credentials");
-            assertSentence(observe(url, "--user", "app", "--password", "right"), 6, "`APP`", "system account");
-            assertSentence(login("nats://127.0.0.1:16399"), 6, "connection was refused");
-            assertSentence(login("tls://127.0.0.1:16310"), 6, "offers none");
-            assertSentence(login("nats://nosuchhost.invalid:1"), 6, "host name is unknown");
-            assertSentence(login("http://127.0.0.1:16310"), 6, "is not valid");
-            assertSentence(observe(url, "--creds", home + "/none.creds"), 1, "there is no such file");
-            assertThat(login(url + ",nats://127.0.0.1:16399").code()).isZero();
+            assertOneError(observe(url, "--user", "sys", "--password", "wrong"), 6, "refuses the credentials");
+            assertOneError(observe(url), 6, "refuses the credentials");
+            assertOneError(observe(url, "--user", "app", "--password", "right"), 6, "`APP`", "system account");
+            assertOneError(observeAsSystem("nats://127.0.0.1:16399"), 6, "connection was refused");
+            assertOneError(observeAsSystem("tls://127.0.0.1:16310"), 6, "offers none");
+            assertOneError(observeAsSystem("nats://nosuchhost.invalid:1"), 6, "host name is unknown");
+            assertOneError(observeAsSystem("http://127.0.0.1:16310"), 6, "is not valid");
+            assertOneError(observe(url, "--creds", home + "/none.creds"), 1, "there is no such file");
+            assertThat(observeAsSystem(url + ",nats://127.0.0.1:16399").code()).isZero();
         }
     }
 
     @Test
-    void tlsThatDoesNotFit() throws Exception {
-        var good = Certificates.in(home.resolve("tls"));
-        good.issue("lone");
-        Certificates.in(home.resolve("other"));
+    void mismatchedTlsSettingsEachGiveOneError() throws Exception {
+        var authority = Certificates.createAuthority(home.resolve("tls"));
+        authority.issue("lone");
+        Certificates.createAuthority(home.resolve("other"));
         String tls = "tls { cert_file: tls/lone.crt, key_file: tls/lone.key, ca_file: tls/ca.crt, verify: true }";
         String url = "nats://127.0.0.1:16320";
-        try (var ignored = server("lone", 16320, tls)) {
-            assertThat(ignored.alive()).isTrue();
+        try (var server = startServer("lone", 16320, tls)) {
+            assertThat(server.isAlive()).isTrue();
             awaitGreeting(16320);
-            String[] own = {"--tlscert", home + "/tls/lone.crt", "--tlskey", home + "/tls/lone.key"};
+            String[] certificateOptions = {"--tlscert", home + "/tls/lone.crt", "--tlskey", home + "/tls/lone.key"};
 
-            assertSentence(login(url), 6, "requires a client certificate");
-            assertSentence(with(url, own), 6, "--tlsca");
-            assertSentence(with(url, own, "--tlsca", home + "/other/ca.crt"), 6, "not issued by the authority");
-            assertThat(with(url, own, "--tlsca", home + "/tls/ca.crt").code()).isZero();
-            assertSentence(with(url, own, "--tlsca", home + "/tls/lone.key"), 6, "no certificate");
+            assertOneError(observeAsSystem(url), 6, "requires a client certificate");
+            assertOneError(observeWithCertificate(url, certificateOptions), 6, "--tlsca");
+            assertOneError(
+                    observeWithCertificate(url, certificateOptions, "--tlsca", home + "/other/ca.crt"),
+                    6,
+                    "not issued by the authority");
+            assertThat(observeWithCertificate(url, certificateOptions, "--tlsca", home + "/tls/ca.crt")
+                            .code())
+                    .isZero();
+            assertOneError(
+                    observeWithCertificate(url, certificateOptions, "--tlsca", home + "/tls/lone.key"),
+                    6,
+                    "no certificate");
         }
     }
 
-    private Stretchc with(String url, String[] own, String... more) {
-        var arguments = new java.util.ArrayList<>(CREDENTIALS);
-        arguments.addAll(List.of(own));
+    private CommandRun observeWithCertificate(String url, String[] certificateOptions, String... more) {
+        var arguments = new ArrayList<>(CREDENTIALS);
+        arguments.addAll(List.of(certificateOptions));
         arguments.addAll(List.of(more));
         return observe(url, arguments.toArray(String[]::new));
     }
@@ -121,20 +133,20 @@ final class BadWorldIT {
     @ParameterizedTest
     @ValueSource(
             strings = {"SSH-2.0-OpenSSH_9.6\r\n", "", "INFO {\"server_id\":\r\n", "INFO {}\r\n", "INFO not json\r\n"})
-    void somethingThatIsNoServer(String greeting) throws Exception {
+    void aListenerThatIsNotANatsServerCountsAsUnreachable(String greeting) throws Exception {
         try (var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            var talker = new Thread(() -> talk(listener, greeting));
-            talker.setDaemon(true);
-            talker.start();
+            var greeter = new Thread(() -> greetForever(listener, greeting));
+            greeter.setDaemon(true);
+            greeter.start();
 
-            Stretchc run = login("nats://127.0.0.1:" + listener.getLocalPort());
+            CommandRun run = observeAsSystem("nats://127.0.0.1:" + listener.getLocalPort());
 
             assertThat(run.code()).as(run.err()).isEqualTo(6);
             assertThat(run.err()).startsWith("stretchc: ").doesNotContain("Exception");
         }
     }
 
-    private static void talk(ServerSocket listener, String greeting) {
+    private static void greetForever(ServerSocket listener, String greeting) {
         try {
             while (true) {
                 try (var socket = listener.accept()) {
@@ -143,18 +155,18 @@ final class BadWorldIT {
                 }
             }
         } catch (IOException e) {
-            // the test is over
+            // The test has closed the listener.
         }
     }
 
     @Test
-    void somebodyInTheSystemAccountWhoTalksNonsense() throws Exception {
-        try (var ignored = server("lone", 16330, cluster("C", 16331, ""));
-                var nuisance = Client.connect(RealCluster.client("nats://127.0.0.1:16330")
+    void malformedRepliesInTheSystemAccountBecomeGaps() throws Exception {
+        try (var server = startServer("lone", 16330, clusterBlock("C", 16331, ""));
+                var impostor = TestClient.connect(RealCluster.clientOptions("nats://127.0.0.1:16330")
                         .userInfo("sys", "right")
                         .build())) {
-            assertThat(ignored.alive()).isTrue();
-            var connection = nuisance.connection();
+            assertThat(server.isAlive()).isTrue();
+            var connection = impostor.connection();
             connection
                     .createDispatcher(m -> {
                         for (String text : List.of(
@@ -171,30 +183,30 @@ final class BadWorldIT {
                     .subscribe("$SYS.REQ.SERVER.NFAKE.*");
             connection.flush(Duration.ofSeconds(60));
 
-            Stretchc run =
+            CommandRun run =
                     observe("nats://127.0.0.1:16330", "--user", "sys", "--password", "right", "-o", home + "/s.json");
 
             assertThat(run.err())
                     .contains("an answer is not from a nats-server")
                     .doesNotContain("\u001b")
                     .doesNotContain("Exception");
-            ClusterSnapshot snapshot = ObservedCluster.read(home.resolve("s.json"));
+            ClusterSnapshot snapshot = ObservedCluster.readSnapshot(home.resolve("s.json"));
             assertThat(snapshot.servers()).extracting(s -> s.name().text()).contains("lone");
             assertThat(snapshot.gaps()).hasSizeGreaterThanOrEqualTo(3);
         }
     }
 
     @Test
-    void aServerThatDoesNotMoveHoldsNobodyUp() throws Exception {
-        try (var a = server("a", 16340, cluster("C", 16341, "\"nats://127.0.0.1:16343\""));
-                var b = server("b", 16342, cluster("C", 16343, "\"nats://127.0.0.1:16341\""))) {
-            assertThat(a.alive()).isTrue();
+    void aSuspendedServerDoesNotBlockTheObservation() throws Exception {
+        try (var a = startServer("a", 16340, clusterBlock("C", 16341, "\"nats://127.0.0.1:16343\""));
+                var b = startServer("b", 16342, clusterBlock("C", 16343, "\"nats://127.0.0.1:16341\""))) {
+            assertThat(a.isAlive()).isTrue();
             awaitGreeting(16340);
             await().untilAsserted(() ->
-                    assertThat(login("nats://127.0.0.1:16340").err()).contains("2 servers"));
+                    assertThat(observeAsSystem("nats://127.0.0.1:16340").err()).contains("2 servers"));
             signal(b, "-STOP");
             try {
-                Stretchc run = login("nats://127.0.0.1:16340,nats://127.0.0.1:16342");
+                CommandRun run = observeAsSystem("nats://127.0.0.1:16340,nats://127.0.0.1:16342");
 
                 assertThat(run.code()).as(run.err()).isZero();
                 assertThat(run.err()).contains("1 server,");
@@ -212,14 +224,14 @@ final class BadWorldIT {
     }
 
     @Test
-    void twoClustersBehindOneListOfAddresses() throws Exception {
-        try (var a = server("a", 16350, cluster("A", 16351, ""));
-                var b = server("b", 16352, cluster("B", 16353, ""))) {
-            assertThat(List.of(a.alive(), b.alive())).containsOnly(true);
+    void addressesOfTwoDifferentClustersAreRefused() throws Exception {
+        try (var a = startServer("a", 16350, clusterBlock("A", 16351, ""));
+                var b = startServer("b", 16352, clusterBlock("B", 16353, ""))) {
+            assertThat(List.of(a.isAlive(), b.isAlive())).containsOnly(true);
             awaitGreeting(16350);
             awaitGreeting(16352);
 
-            Stretchc run = login("nats://127.0.0.1:16350,nats://127.0.0.1:16352");
+            CommandRun run = observeAsSystem("nats://127.0.0.1:16350,nats://127.0.0.1:16352");
 
             assertThat(run.code()).isEqualTo(4);
             assertThat(run.err()).contains("more than one cluster", "`A`", "`B`");

@@ -12,26 +12,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Topologies compiled for a test. */
-final class Compiled {
-    private Compiled() {}
+/** Runs {@code stretchc compile} for a test. */
+final class CompiledTopologies {
+    private CompiledTopologies() {}
 
     /**
-     * Compiles a topology after some texts in it were replaced.
+     * Compiles a topology file after replacing texts in it, each of which must occur.
      *
-     * @return the output directory, with a directory for each cluster
+     * @return the output directory, with a subdirectory for each cluster
      */
-    static Path topology(String file, Path directory, Map<String, String> replaced) throws IOException {
+    static Path compileFile(String file, Path directory, Map<String, String> replacements) throws IOException {
         String text = Files.readString(Path.of(file));
-        for (Map.Entry<String, String> e : replaced.entrySet()) {
-            assertThat(text).as(file).contains(e.getKey());
-            text = text.replace(e.getKey(), e.getValue());
+        for (Map.Entry<String, String> replacement : replacements.entrySet()) {
+            assertThat(text).as(file).contains(replacement.getKey());
+            text = text.replace(replacement.getKey(), replacement.getValue());
         }
-        return text(Path.of(file).getFileName().toString(), text, directory);
+        return compileText(Path.of(file).getFileName().toString(), text, directory);
     }
 
-    /** Compiles a topology given as text. */
-    static Path text(String name, String text, Path directory) throws IOException {
+    /** Writes a topology to a file of this name, compiles it, and returns the output directory. */
+    static Path compileText(String name, String text, Path directory) throws IOException {
         Path topology = Files.writeString(directory.resolve(name), text);
         Path out = directory.resolve("out");
         var messages = new StringWriter();
