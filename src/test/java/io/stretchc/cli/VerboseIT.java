@@ -44,7 +44,7 @@ class VerboseIT {
 
     @BeforeEach
     void startServer() throws IOException {
-        server = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"));
+        server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         Threads.start("closing-server", this::closeConnections);
     }
 

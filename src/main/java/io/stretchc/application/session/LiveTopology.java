@@ -1,6 +1,5 @@
 package io.stretchc.application.session;
 
-import io.stretchc.application.lab.LabAccess;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -10,7 +9,6 @@ import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
-import io.stretchc.lab.process.LabState;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
@@ -140,10 +138,5 @@ public record LiveTopology(
     /** Determines which servers of the topology are reachable. */
     public Census census(ClusterSnapshot snapshot) {
         return Census.of(snapshot, Census.Roll.of(topology));
-    }
-
-    // REMOVE: localCluster()
-    public Optional<LabState> lab() {
-        return localCluster.map(LabAccess::stateOf);
     }
 }
