@@ -24,10 +24,10 @@ import java.util.stream.Stream;
  * site is reachable there but not through the cluster, and may still acknowledge writes from its clients.
  */
 public final class LostServers {
-    private final List<ServerAddress> addresses;
+    private final List<ProbeTarget> addresses;
     private final Greetings probes;
 
-    private record ServerAddress(String url, ServerName server, SiteName site) {}
+    private record ProbeTarget(String url, ServerName server, SiteName site) {}
 
     /**
      * Starts to probe, so that the timeout for a dead site passes while the cluster is observed.
@@ -51,7 +51,7 @@ public final class LostServers {
         SortedSet<SiteName> sites = plan.steps().stream()
                 .flatMap(s -> s.action().lost().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
-        List<ServerAddress> lost =
+        List<ProbeTarget> lost =
                 addresses.stream().filter(p -> sites.contains(p.site())).toList();
         if (lost.isEmpty()) {
             return Optional.empty();
@@ -60,15 +60,15 @@ public final class LostServers {
         var hanging = new ArrayList<String>();
         for (Greeting greeting : collectGreetings()) {
             greeting.speaker()
-                    .filter(s -> s.cluster().equals(plan.cluster()))
-                    .filter(s -> lost.stream().anyMatch(p -> p.server().text().equals(s.name())))
-                    .filter(s -> snapshot.servers().stream()
-                            .noneMatch(known -> known.now().id().equals(s.id())))
-                    .ifPresent(s -> reachable.add(Messages.of(s.name()) + " at " + greeting.place()));
+                    .filter(server -> server.cluster().equals(plan.cluster()))
+                    .filter(server -> lost.stream()
+                            .anyMatch(target -> target.server().text().equals(server.name())))
+                    .filter(server -> !isObserved(server.id(), snapshot))
+                    .ifPresent(server -> reachable.add(Messages.of(server.name()) + " at " + greeting.place()));
             lost.stream() // a replacement has the address of the server that it replaces
-                    .filter(p -> greeting.hangs() && p.url().equals(greeting.url()))
+                    .filter(target -> greeting.hangs() && target.url().equals(greeting.url()))
                     .findFirst()
-                    .ifPresent(p -> hanging.add(Messages.of(p.server()) + " at " + greeting.place()));
+                    .ifPresent(target -> hanging.add(Messages.of(target.server()) + " at " + greeting.place()));
         }
         if (reachable.isEmpty() && hanging.isEmpty()) {
             return Optional.empty();
@@ -97,17 +97,21 @@ public final class LostServers {
                 .toList();
     }
 
+    private static boolean isObserved(String serverId, ClusterSnapshot snapshot) {
+        return snapshot.servers().stream().anyMatch(server -> server.now().id().equals(serverId));
+    }
+
     private static String withoutScheme(String url) {
         return url.replaceFirst("^.*://", "");
     }
 
     /** Returns the client addresses of the servers; for a lab, those of the lab. */
-    private static List<ServerAddress> addresses(LiveTopology topology) {
-        var addresses = new ArrayList<ServerAddress>();
+    private static List<ProbeTarget> addresses(LiveTopology topology) {
+        var addresses = new ArrayList<ProbeTarget>();
         if (topology.localCluster().isPresent()) {
             for (LocalServer server : topology.localCluster().get().servers()) {
                 if (server.role() != Role.STAND_IN && server.site() != null) {
-                    addresses.add(new ServerAddress(server.url(), server.name(), server.site()));
+                    addresses.add(new ProbeTarget(server.url(), server.name(), server.site()));
                 }
             }
             return addresses;
@@ -115,7 +119,7 @@ public final class LostServers {
         for (ServerModel server : topology.topology().backbone().servers()) {
             if (server.declared() && server.site() != null) {
                 addresses.add(
-                        new ServerAddress(topology.topology().backbone().url(server), server.name(), server.site()));
+                        new ProbeTarget(topology.topology().backbone().url(server), server.name(), server.site()));
             }
         }
         return addresses;

@@ -13,8 +13,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes snapshot files. The name {@code -} stands for standard input or output. */
@@ -49,11 +47,6 @@ public final class SnapshotFile {
     public static ClusterSnapshot read(String name, Console console) {
         console.waits("the snapshot is read");
         return readWithFingerprint(name, console).snapshot();
-    }
-
-    // REMOVE: readWithFingerprint
-    public static Future<SnapshotCodec.Reading.Good> begin(String name, Console console) {
-        return CompletableFuture.completedFuture(readWithFingerprint(name, console));
     }
 
     /** Reads a snapshot and its fingerprint. An unusable file ends the command. */
