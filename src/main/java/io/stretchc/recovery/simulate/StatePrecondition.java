@@ -159,7 +159,9 @@ enum StatePrecondition {
     }
 
     private static boolean hasEmptyReachablePeer(World start, StreamGroup stream) {
-        return start.here().stream().map(stream.copies()::get).anyMatch(StreamGroup.Copy.BLANK::equals);
+        return start.here().stream()
+                .anyMatch(
+                        server -> StreamGroup.Copy.BLANK.equals(stream.copies().get(server)));
     }
 
     private static boolean hasPeerOutsideMetaGroup(World start, StreamGroup stream) {
