@@ -167,8 +167,8 @@ final class LabIT {
     }
 
     /**
-     * Publishes to {@code foo}, which has a replica on {@code us_1}, until {@code status} reports the full disk. How much
-     * a timed load writes depends on the speed of the machine.
+     * Publishes to {@code foo}, which has a replica on {@code us_1}, until {@code status} reports the full disk. How
+     * much a timed load writes depends on the speed of the machine.
      */
     private void publishUntilJetStreamIsDisabled() {
         LabEnv account = LabEnv.parse(lab("env", "--account", "acc1").out());

@@ -81,12 +81,12 @@ final class RealCluster implements AutoCloseable {
     /**
      * Waits until one server claims to lead the meta group and reports these peers, all current and online.
      *
-     * <p>On a busy machine, nats-server 2.10.27 can start without learning the Raft subjects of its peers. The group then
-     * forms without that server (2 of 25 starts under load, {@code cluster_size 5}). A leader stepdown does not help, but
-     * a restart does, so servers that a majority has left out are restarted once.
+     * <p>On a busy machine, a meta group of 2.10.27 can form without one of its servers (2 of 25 starts under load,
+     * {@code cluster_size 5}). A leader stepdown does not help, but a restart does, so servers that a majority has left
+     * out are restarted once.
      *
-     * <p>Six new servers of 2.10.27 can also elect no leader at all. In that case all are restarted once, but only while
-     * the group has never formed: later, a missing leader is a result that the test must see.
+     * <p>Six new servers of 2.10.27 can also elect no leader at all. In that case all are restarted once, but only
+     * while the group has never formed: later, a missing leader is a result that the test must see.
      *
      * @return the leader's JSZ reply
      */

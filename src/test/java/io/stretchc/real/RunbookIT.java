@@ -255,7 +255,7 @@ final class RunbookIT {
      * Runs a runbook, performs its manual steps, and returns its output.
      *
      * @param code the expected exit code
-     * @param trigger the output at which {@code happens} is called once; never if it is empty
+     * @param trigger the output at which {@code onTrigger} is called once; never if it is empty
      */
     private String runRunbook(Path runbook, String backups, int code, String trigger, Consumer<Process> onTrigger)
             throws IOException {
