@@ -3,6 +3,7 @@ package io.stretchc.application.drill;
 import io.stretchc.application.drill.DrillShell.CommandResult;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.drill.codec.CommandOutput;
 import io.stretchc.drill.codec.CommandOutput.Status;
@@ -153,8 +154,9 @@ final class SimulatedOperator {
                 session.shell().report(lastRefusal);
             } else {
                 repeats++;
+                recreateStreamsThatBlockPlans();
             }
-            removeObstacles();
+            declareStandIns(readStatus().map(Status::serversWithoutStandIn).orElse(List.of()));
             arguments = findSuggestedPlan(result).orElse(requested);
             DrillShell.pause(RETRY_INTERVAL);
             faults.undoExpired();
@@ -163,11 +165,12 @@ final class SimulatedOperator {
                 "Wedged: `plan " + String.join(" ", arguments) + "` leads nowhere: " + lastRefusal);
     }
 
-    /** Does the manual steps that can stand in the way of a plan. */
-    private void removeObstacles() throws DrillException {
-        Optional<Status> status = readStatus();
-        if (status.isPresent()) {
-            declareStandIns(status.get().serversWithoutStandIn());
+    /**
+     * Gives up the streams without replicas, once planning again has not helped. While the meta group counts a server
+     * that is down, that server may still have them, and a new stream could be placed on it.
+     */
+    private void recreateStreamsThatBlockPlans() throws DrillException {
+        if (session.observe().meta().members().stream().allMatch(Member::keepsUp)) {
             recreateStreamsWithoutReplicas();
         }
     }
