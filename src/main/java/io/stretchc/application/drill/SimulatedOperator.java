@@ -15,7 +15,6 @@ import io.stretchc.drill.report.Milestone;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownReleases;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -195,12 +194,13 @@ final class SimulatedOperator {
         if (planAttempts == 1) {
             session.mark(Milestone.Kind.PLANNED);
         }
-        return Files.exists(planFile) ? apply(planFile, faults) : result;
+        var apply = new DrillApply(session, planFile, faults);
+        // If there is nothing to do, `plan` writes a plan without steps.
+        return apply.plan().steps().isEmpty() ? result : run(apply, faults);
     }
 
-    private CommandResult apply(Path planFile, FaultInjector faults) throws DrillException {
+    private CommandResult run(DrillApply apply, FaultInjector faults) throws DrillException {
         applyAttempts++;
-        var apply = new DrillApply(session, planFile, faults);
         session.results().recordFirstPlan(apply.plan());
         faults.trackProgressOf(apply.plan());
         ClusterSnapshot before = session.observe();
