@@ -115,17 +115,6 @@ public final class Readiness {
         awaitClustersOf(started, Scope.STARTED_ONLY);
     }
 
-    // REMOVE: use awaitStarted (true) or awaitAllRunning (false)
-    public void await(List<LocalServer> started, boolean startedOnly) throws LocalServerException {
-        awaitClustersOf(started, startedOnly ? Scope.STARTED_ONLY : Scope.ALL_RUNNING);
-    }
-
-    // REMOVE: use awaitAllRunning(cluster, started)
-    public void await(LabState.Cluster cluster, List<LocalServer> started, boolean startedOnly)
-            throws LocalServerException {
-        await(cluster, started, startedOnly ? Scope.STARTED_ONLY : Scope.ALL_RUNNING);
-    }
-
     private void awaitClustersOf(List<LocalServer> started, Scope scope) throws LocalServerException {
         for (LabState.Cluster cluster : lab.state().clusters()) {
             if (started.stream().anyMatch(server -> server.cluster().equals(cluster.name()))) {

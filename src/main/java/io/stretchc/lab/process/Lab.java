@@ -423,15 +423,6 @@ public final class Lab implements Closeable {
         }
     }
 
-    // REMOVE: use freeDisks (true) or fillDisks (false)
-    public void fill(List<LocalServer> servers, boolean undo) throws LocalServerException {
-        if (undo) {
-            freeDisks(servers);
-        } else {
-            fillDisks(servers);
-        }
-    }
-
     /** Returns whether this machine permits {@link #fillDisks}. */
     public static boolean canFill() {
         return SmallDisk.canMount();
