@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * to the operator.
  *
  * @param cluster the servers of the topology, and those that the plan removes
- * @param formerConfigurations the configuration texts of the servers that the plan removes, which are no longer compiled
+ * @param formerConfigurations the configurations of servers that the plan removes, which are no longer compiled
  * @param version the version that the cluster runs, and that new servers get
  * @param configDirectory the directory of the compiled configurations
  * @param runName the value of {@code {run}}: the time of this apply and the id of its plan

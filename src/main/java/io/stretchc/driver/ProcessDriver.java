@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * hold the last replica of a stream; a start that needs an empty store fails instead.
  *
  * @param cluster the servers of the topology, and those that the plan removes
- * @param formerConfigurations the configuration texts of the servers that the plan removes, which are no longer compiled
+ * @param formerConfigurations the configurations of servers that the plan removes, which are no longer compiled
  * @param configDirectory the directory of the compiled configurations
  * @param binary the nats-server executable of {@code version}
  * @param copiesDirectory the directory for copies of stores

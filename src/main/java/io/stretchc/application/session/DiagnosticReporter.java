@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * Renders the diagnostics of topology files, and decides whether they fail a command.
  *
  * @param strict whether warnings fail the command, too
- * @param outputDirectory the compiled output directory, which records the warning codes that existed when it was written
+ * @param outputDirectory the compiled output directory, which records the warning codes known at that time
  */
 public record DiagnosticReporter(boolean strict, Path outputDirectory) {
     /** The constants are spelled as the user types them. */

@@ -121,8 +121,8 @@ final class PartitionSearch {
     }
 
     /**
-     * The addresses at which a server of this cluster may run. Those of the topology count only if they lead to the cluster
-     * that was observed: {@code --server} may point at another installation of the same topology.
+     * Returns the addresses at which a server of this cluster may run. Those of the topology count only if they lead to
+     * the observed cluster, since {@code --server} may point at another installation of the same topology.
      */
     private List<Greeting> findCandidates(Partition observed, Greetings given, Greetings others) {
         List<Greeting> declared = awaitGreetings(others);

@@ -192,11 +192,11 @@ public final class Processes {
     }
 
     /**
-     * Stops servers with lame duck mode: they transfer leadership, refuse new clients, disconnect their clients one after the
-     * other, then end.
+     * Stops servers in lame duck mode: they transfer leadership, refuse new clients, disconnect their clients one by
+     * one, and exit.
      *
-     * @return the servers that ran
-     * @throws LocalServerException when one has not ended in time; it continues to shut down
+     * @return the servers that were running
+     * @throws LocalServerException if one has not exited in time; it continues to shut down
      */
     public static List<LocalServer> stopInLameDuckMode(List<LocalServer> servers, Duration timeout)
             throws LocalServerException {
